@@ -333,13 +333,74 @@ class LateDataTest {
         cluster.scrape(LOAD, high(420, NEVER), PUNCTUAL);
         load("{alert: High, expr: load == 1}");
         passUntil(400);
+        deliverAnotherSendersBacklog();
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+        assertThat(pages()).containsExactly("420-");
+    }
+
+    /// Takes 35 s, in which no rewind starts.
+    private void deliverAnotherSendersBacklog() {
         Labels other = Labels.of("__name__", "load", "host", "b");
         for (int second = 0; second < 350; second += 5) {
             cluster.push(List.of(new Sample(other, start.plusSeconds(second).toEpochMilli(), 0)));
             cluster.loop.advance(Duration.ofMillis(500));
         }
-        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+    }
+
+    @Test
+    void aBacklogDelaysNoPageOfASenderWhoseOwnBacklogWasRewound() {
+        cluster.scrape(LOAD, high(420, NEVER), stall(120, 300));
+        load("{alert: High, expr: load == 1}");
+        passUntil(400);
+        deliverAnotherSendersBacklog();
+        assertThat(member.metric("tocsin_rule_rewinds")).isOne();
         assertThat(pages()).containsExactly("420-");
+    }
+
+    @Test
+    void aSampleThatIsSlightlyLateDelaysNoPage() {
+        cluster.scrape(LOAD, high(420, NEVER), second -> second == 390 ? 404 : second);
+        load("{alert: High, expr: load == 1}");
+        passUntil(400);
+        deliverAnotherSendersBacklog();
+        assertThat(pages()).containsExactly("420-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{alert: High, expr: load == 1}",
+                "{alert: High, expr: max(load) == 1}",
+                "{alert: High, expr: '{__name__=~\"lo.+\"} == 1'}",
+                "{record: 'host:load', expr: load}, {alert: High, expr: 'host:load == 1'}"
+            })
+    void aNewIncidentDoesNotOvertakeThoseInItsSendersBacklog(String rules) {
+        cluster.scrape(LOAD, LateDataTest::twoIncidents, stall(120, 401));
+        load(rules);
+        passUntil(400);
+        deliverAnotherSendersBacklog();
+        cluster.pass(3);
+        assertThat(pages()).containsExactly("150-210", "405-");
+    }
+
+    @Test
+    void aNewOwnerSendsTheIncidentsOfABacklogBeforeANewOne() {
+        cluster.scrape(LOAD, LateDataTest::twoIncidents, stall(120, 401));
+        load("{alert: High, expr: load == 1}");
+        var members =
+                Map.of(
+                        "a", member,
+                        "b", cluster.start("b").load("rules.yml", file),
+                        "c", cluster.start("c").load("rules.yml", file));
+        passUntil(401);
+        members.get(member.owners().getFirst()).kill();
+        deliverAnotherSendersBacklog();
+        cluster.pass(3);
+        assertThat(pages()).containsExactly("150-210", "405-");
+    }
+
+    private static double twoIncidents(long second) {
+        return (second >= 150 && second < 210) || second >= 405 ? 1 : 0;
     }
 
     @ParameterizedTest

@@ -42,7 +42,10 @@ final class PushedStore implements SeriesSource {
     void push(List<Sample> samples) {
         samples.forEach(this::replace);
         samples.stream().mapToLong(Sample::timestampMillis).min().ifPresent(listener::received);
-        samples.forEach(this::reportIfLate);
+        samples.stream()
+                .filter(this::isLate)
+                .forEach(sample ->
+                        listener.lateFromSender(sample.labels(), sample.timestampMillis()));
         if (listener.equals(ArrivalListener.NONE)) {
             samples.forEach(sample ->
                     oldestUnwatched = Math.min(oldestUnwatched, sample.timestampMillis()));
@@ -55,8 +58,8 @@ final class PushedStore implements SeriesSource {
         if (before == null || correction) {
             replace(sample);
         }
-        if (before == null || bits(before) != bits(sample.value())) {
-            reportIfLate(sample);
+        if ((before == null || bits(before) != bits(sample.value())) && isLate(sample)) {
+            listener.late(sample.labels(), sample.timestampMillis());
         }
     }
 
@@ -64,10 +67,8 @@ final class PushedStore implements SeriesSource {
         return Double.doubleToRawLongBits(value);
     }
 
-    private void reportIfLate(Sample sample) {
-        if (sample.timestampMillis() <= listener.evaluatedThrough()) {
-            listener.late(sample.labels(), sample.timestampMillis());
-        }
+    private boolean isLate(Sample sample) {
+        return sample.timestampMillis() <= listener.evaluatedThrough();
     }
 
     void append(Sample sample) {

@@ -363,14 +363,17 @@ public final class Batch {
         }
         head.arrived(oldest);
         ArrivalListener listener = head.arrivals();
-        if (origin == SampleOrigin.CLIENT && oldest != Long.MAX_VALUE) {
+        boolean fromSender = origin == SampleOrigin.CLIENT;
+        if (fromSender && oldest != Long.MAX_VALUE) {
             listener.received(oldest);
         }
         long through = listener.evaluatedThrough();
         if (oldest > through && conflicts.isEmpty()) {
             return;
         }
-        var report = new LateReport(head, listener, through);
+        var report =
+                new LateReport(
+                        head, fromSender ? listener::lateFromSender : listener::late, through);
         for (Log log : List.of(main, late)) {
             for (int i = 0; i < log.floats; i++) {
                 report.add(log.refs[i], log.timestamps[i]);

@@ -129,7 +129,7 @@ public final class HeadReplica {
             head.moveAll(window);
             differing.values().forEach(times -> head.arrived(times.getMin()));
             ArrivalListener listener = head.arrivals();
-            var report = new LateReport(head, listener, listener.evaluatedThrough());
+            var report = new LateReport(head, listener::late, listener.evaluatedThrough());
             differing.forEach((id, times) -> report.add(id, times.getMin(), times.getMax()));
             report.flush();
         }

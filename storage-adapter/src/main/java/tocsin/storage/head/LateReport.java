@@ -1,18 +1,20 @@
 package tocsin.storage.head;
 
-import tocsin.promql.source.ArrivalListener;
+import tocsin.labels.Labels;
+
+import java.util.function.ObjLongConsumer;
 
 /// Reports the samples of one batch that rules have missed. Of consecutive samples of one series,
 /// it reports the oldest and the newest.
 final class LateReport {
     private final Head head;
-    private final ArrivalListener listener;
+    private final ObjLongConsumer<Labels> listener;
     private final long evaluatedThrough;
     private int id;
     private long oldest = Long.MAX_VALUE;
     private long newest = Long.MIN_VALUE;
 
-    LateReport(Head head, ArrivalListener listener, long evaluatedThrough) {
+    LateReport(Head head, ObjLongConsumer<Labels> listener, long evaluatedThrough) {
         this.head = head;
         this.listener = listener;
         this.evaluatedThrough = evaluatedThrough;
@@ -43,9 +45,9 @@ final class LateReport {
     void flush() {
         MemSeries series = oldest > newest ? null : head.byId(id);
         if (series != null) {
-            listener.late(series.labels(), oldest);
+            listener.accept(series.labels(), oldest);
             if (newest != oldest) {
-                listener.late(series.labels(), newest);
+                listener.accept(series.labels(), newest);
             }
         }
         oldest = Long.MAX_VALUE;

@@ -70,6 +70,7 @@ final class ArrivalsTest {
         assertThat(arrivals.received).containsExactly(THROUGH - 30);
         assertThat(arrivals.late)
                 .containsExactly(new Late(UP, THROUGH - 30), new Late(UP, THROUGH));
+        assertThat(arrivals.lateFromSenders).isEqualTo(arrivals.late);
     }
 
     @Test
@@ -83,5 +84,6 @@ final class ArrivalsTest {
         store.ownMetrics(() -> NOW).append(List.of(up(-5)));
         assertThat(arrivals.received).isEmpty();
         assertThat(arrivals.late).containsExactly(new Late(UP, THROUGH - 5));
+        assertThat(arrivals.lateFromSenders).isEmpty();
     }
 }

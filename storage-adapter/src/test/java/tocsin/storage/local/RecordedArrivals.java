@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class RecordedArrivals implements ArrivalListener {
     public final List<Long> received = new CopyOnWriteArrayList<>();
     public final List<Late> late = new CopyOnWriteArrayList<>();
+    public final List<Late> lateFromSenders = new CopyOnWriteArrayList<>();
     private final long through;
 
     /// One report of a late sample.
@@ -34,5 +35,11 @@ public final class RecordedArrivals implements ArrivalListener {
     @Override
     public void late(Labels series, long timestamp) {
         late.add(new Late(series, timestamp));
+    }
+
+    @Override
+    public void lateFromSender(Labels series, long timestamp) {
+        late(series, timestamp);
+        lateFromSenders.add(new Late(series, timestamp));
     }
 }

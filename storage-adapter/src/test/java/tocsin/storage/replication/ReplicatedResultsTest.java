@@ -116,6 +116,7 @@ final class ReplicatedResultsTest {
         RecordedArrivals b = watch("b");
         cluster.dropped = _ -> false;
         eventually(() -> assertThat(b.late).contains(new Late(RECORDED, AT)));
+        assertThat(b.lateFromSenders).isEmpty();
     }
 
     @Test

@@ -34,4 +34,10 @@ public interface ArrivalListener {
     /// a sample. The results of this member's own rules are not reported. Of several samples of one
     /// series in a batch, only the oldest and the newest need to be reported.
     void late(Labels series, long timestamp);
+
+    /// Called instead of [#late] for a sample that a sender has just delivered, directly or through
+    /// a peer. Other late samples, such as those of a repair, may have been evaluated by a peer.
+    default void lateFromSender(Labels series, long timestamp) {
+        late(series, timestamp);
+    }
 }

@@ -17,7 +17,6 @@ import tocsin.rules.internal.state.Tick;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
 /// for overdue series if an alert has left the result or is about to fire. Created on the rules
@@ -35,7 +34,7 @@ final class RuleQuery {
     private final long sampleMillis;
     private final Map<Labels, Long> active;
     private final List<RuleIndex.Source> sources;
-    private final Predicate<Labels> aboutToFire;
+    private final OverdueInputs.Firing firing;
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -69,10 +68,12 @@ final class RuleQuery {
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.active = holds ? context.stored().activeSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
-        this.aboutToFire =
+        this.firing =
                 holds && rule.spec() instanceof RuleSpec.Alerting spec
-                        ? context.stored().aboutToFire(rule, spec.holdFor(), tick.slot())
-                        : _ -> false;
+                        ? new OverdueInputs.Firing(
+                                context.stored().aboutToFire(rule, spec.holdFor(), tick.slot()),
+                                late.lagged(rule))
+                        : OverdueInputs.Firing.NONE;
     }
 
     Outcome run() throws EvaluationException {
@@ -102,8 +103,7 @@ final class RuleQuery {
                 yield new Outcome.Evaluated(
                         List.of(),
                         alerts,
-                        OverdueInputs.find(
-                                alerting, sources, active, alerts, aboutToFire, sampleMillis),
+                        OverdueInputs.find(alerting, sources, active, alerts, firing, sampleMillis),
                         samplesRead(result));
             }
         };

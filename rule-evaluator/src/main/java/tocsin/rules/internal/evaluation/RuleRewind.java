@@ -31,6 +31,7 @@ final class RuleRewind {
     private final PushedExpression expression;
     private final RuleContext context;
     private final Instant first;
+    private final Instant began;
     private final Optional<Refold> refold;
     private final List<RuleIndex.Source> sources;
     private final Optional<Predicate<Labels>> unwritten;
@@ -45,6 +46,7 @@ final class RuleRewind {
         this.expression = entry.expression();
         this.context = context;
         this.first = first;
+        this.began = context.loop().now();
         this.refold =
                 rule.spec() instanceof RuleSpec.Alerting spec
                         ? Optional.of(context.alerting().refold(group, rule, spec, first))
@@ -109,7 +111,7 @@ final class RuleRewind {
                         sources,
                         fold.active(slot),
                         alerts,
-                        _ -> false,
+                        OverdueInputs.Firing.NONE,
                         group.sampleMillis(slot));
         return fold.step(slot, alerts, inputs, expression.tolerance());
     }
@@ -128,6 +130,7 @@ final class RuleRewind {
             refold.get().lastFired().ifPresent(rule::fired);
         }
         rule.wrote(series.get());
+        rule.lastRewindBegan(began);
     }
 
     void close() {

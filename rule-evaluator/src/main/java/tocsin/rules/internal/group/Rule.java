@@ -60,6 +60,7 @@ public final class Rule {
     private Instant keptAlive = Instant.MIN;
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
+    private Instant lastRewindBegan = Instant.MIN;
     private Instant awaitsSince = Instant.MIN;
 
     /// `place` numbers the rules that have the same identity within a group.
@@ -204,6 +205,15 @@ public final class Rule {
         if (time.isBefore(definedSince)) {
             definedSince = time;
         }
+    }
+
+    /// When its last finished rewind began. That covered the samples which had arrived by then.
+    public Instant lastRewindBegan() {
+        return lastRewindBegan;
+    }
+
+    public void lastRewindBegan(Instant time) {
+        lastRewindBegan = time;
     }
 
     /// Keeps rewinds from going back before this time.
@@ -380,6 +390,7 @@ public final class Rule {
         written = before.written;
         withheld |= before.withheld;
         lateData = before.lateData;
+        lastRewindBegan = before.lastRewindBegan;
         if (spec.expression().equals(before.spec.expression())) {
             definedSince(before.definedSince);
         }

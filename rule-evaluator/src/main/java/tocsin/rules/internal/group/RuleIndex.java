@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,6 +75,13 @@ public final class RuleIndex {
 
     public Optional<Entry> get(String ruleKey) {
         return Optional.ofNullable(byKey.get(ruleKey));
+    }
+
+    /// Selects the metric names that a rule may read. Any thread may use it.
+    public Predicate<String> readMetrics() {
+        return readersOfAnyMetric.isEmpty()
+                ? Set.copyOf(readersByMetric.keySet())::contains
+                : _ -> true;
     }
 
     public List<Reader> readers(SeriesName name) {

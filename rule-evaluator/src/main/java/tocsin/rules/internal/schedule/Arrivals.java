@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 final class Arrivals implements ArrivalListener {
     private final EventLoop loop;
     private final Settle settle;
+    private final LaggedSeries lagged;
     private final Runnable onLate;
     private final Map<Origin, Range> late = new ConcurrentHashMap<>();
     private final AtomicBoolean announced = new AtomicBoolean();
@@ -49,9 +50,10 @@ final class Arrivals implements ArrivalListener {
     }
 
     /// @param onLate runs on the loop when there is something to drain
-    Arrivals(EventLoop loop, Settle settle, Runnable onLate) {
+    Arrivals(EventLoop loop, Settle settle, LaggedSeries lagged, Runnable onLate) {
         this.loop = loop;
         this.settle = settle;
+        this.lagged = lagged;
         this.onLate = onLate;
     }
 
@@ -85,6 +87,12 @@ final class Arrivals implements ArrivalListener {
 
     Instant lastReceived() {
         return lastReceived;
+    }
+
+    @Override
+    public void lateFromSender(Labels series, long timestamp) {
+        late(series, timestamp);
+        lagged.late(series, timestamp);
     }
 
     @Override

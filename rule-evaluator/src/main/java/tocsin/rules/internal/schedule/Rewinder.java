@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Makes rules give Prometheus's results although their samples are pushed, and may be late.
 ///
@@ -35,7 +38,8 @@ import java.util.OptionalLong;
 /// 3. **Rewind.** A sample for a time that was already evaluated marks the rules that read it
 ///    ([RewindQueue]). When the backlog has arrived, they are evaluated again from that time
 ///    ([RewindRound]). Stored results are replaced, missed incidents are sent, and wrong ones are
-///    resolved (`Reconciliation`).
+///    resolved (`Reconciliation`). Until then, a new alert on a backlog's series ([LaggedSeries])
+///    is not sent, because a missed incident cannot be notified once a later one is.
 ///
 /// So punctual senders give Prometheus's pages and values, except for later resolutions. Within the
 /// tolerance, a lag ends no alert. Once the samples are complete, every incident in them has been
@@ -53,6 +57,7 @@ final class Rewinder implements LateSamples {
     private final GroupOwnership cluster;
     private final ReplicatedMap<String, RewindStatus> statuses;
     private final Settle settle;
+    private final LaggedSeries lagged;
     private final Arrivals arrivals;
     private final RewindQueue queue;
     private final RewindMetrics metrics;
@@ -89,12 +94,10 @@ final class Rewinder implements LateSamples {
         this.timing = context.timing().rewinding();
         this.cluster = around.ownership();
         this.statuses = around.replication().open(new RewindStatusSchema(), loop);
-        this.settle =
-                new Settle(
-                        loop,
-                        context.timing().settling(),
-                        () -> context.settings().operation().maxSettle());
-        this.arrivals = new Arrivals(loop, settle, this::checkSoon);
+        Supplier<Duration> maxSettle = () -> context.settings().operation().maxSettle();
+        this.settle = new Settle(loop, context.timing().settling(), maxSettle);
+        this.lagged = new LaggedSeries(loop, maxSettle);
+        this.arrivals = new Arrivals(loop, settle, lagged, this::checkSoon);
         this.queue = new RewindQueue(groups, this::onMarked);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.pausedUntil = loop.monotonicNanos();
@@ -110,6 +113,7 @@ final class Rewinder implements LateSamples {
                         .flatMap(entry -> entry.rule().scope().stream())
                         .distinct()
                         .toList());
+        lagged.watch(queue.index().readMetrics());
         context.expressions().watch(arrivals);
         if (!started && !queue.index().all().isEmpty()) {
             started = true;
@@ -180,15 +184,20 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
+    public Predicate<Labels> lagged(Rule rule) {
+        return lagged.since(rule.lastRewindBegan());
+    }
+
+    @Override
     public boolean awaitsRewind(Rule rule) {
+        noticeLateSamples();
         return queue.contains(rule.key())
                 || round.filter(running -> running.contains(rule.key())).isPresent();
     }
 
     @Override
     public boolean awaitsBacklog(Rule rule) {
-        noticeLateSamples();
-        return (backlogQueued || backlogInRound) && awaitsRewind(rule);
+        return awaitsRewind(rule) && (backlogQueued || backlogInRound);
     }
 
     @Override
@@ -310,6 +319,7 @@ final class Rewinder implements LateSamples {
     /// groups may have been handed over just before.
     void renew() {
         queue.age();
+        lagged.forgetBefore(loop.now().minus(timing.budget()));
         if (!queue.index().all().isEmpty()) {
             publish(Collections.min(List.of(oldestPending(), recentlyRewound)));
         }

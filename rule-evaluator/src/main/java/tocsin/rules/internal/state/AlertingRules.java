@@ -290,15 +290,20 @@ public final class AlertingRules {
         states.putLocally(rule.key(), change.alert());
     }
 
-    /// Whether an alert has fired on a part of its sender's backlog. The rest may show that it has
-    /// ended, so the rewind decides.
+    /// Whether a new alert is left to the rewind of its sender's backlog. If it has fired on a part
+    /// of the backlog, the rest may show that it has ended. If the backlog is complete, it may hold
+    /// earlier incidents, which must be sent first.
     private boolean awaitsBacklog(Evaluation evaluation, Change change) {
-        return evaluation.inputs().premature().contains(change.alert().labels())
-                && change.after()
+        Labels alert = change.alert().labels();
+        OverdueInputs inputs = evaluation.inputs();
+        Rule rule = evaluation.rule();
+        return change.after()
                         .firedAt()
                         .filter(evaluation.slot().minus(backlogWait)::isBefore)
                         .isPresent()
-                && evaluation.late().awaitsBacklog(evaluation.rule());
+                && ((inputs.premature().contains(alert) && evaluation.late().awaitsBacklog(rule))
+                        || (inputs.lagged().contains(alert)
+                                && evaluation.late().awaitsRewind(rule)));
     }
 
     private Optional<AlertTimeline> changedTimeline(Rule rule, Change change, Instant slot) {

@@ -1,10 +1,12 @@
 package tocsin.rules.internal.state;
 
+import tocsin.labels.Labels;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleIndex;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// What current evaluations need to know about late samples. Confined to the rules loop.
 public interface LateSamples {
@@ -14,6 +16,11 @@ public interface LateSamples {
                 @Override
                 public List<RuleIndex.Source> sources(Rule rule) {
                     return List.of();
+                }
+
+                @Override
+                public Predicate<Labels> lagged(Rule rule) {
+                    return _ -> false;
                 }
 
                 @Override
@@ -42,6 +49,10 @@ public interface LateSamples {
 
     /// The selectors on which a rule's result depends.
     List<RuleIndex.Source> sources(Rule rule);
+
+    /// Selects the series with a backlog that no rewind of the rule has covered. Any thread may use
+    /// it.
+    Predicate<Labels> lagged(Rule rule);
 
     /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
     boolean awaitsRewind(Rule rule);

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Which of the alerts that leave a rule's result, or are about to fire, depend on overdue series.
+/// Which of the alerts that leave a rule's result, or are about to fire, depend on series that are
+/// overdue or have lagged.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -25,11 +26,23 @@ import java.util.function.Predicate;
 ///
 /// @param complete the alerts that have left the result, and for which no sample is missing
 /// @param premature the alerts that are about to fire on overdue series
+/// @param lagged the alerts that are about to fire on series whose backlog awaits a rewind
 /// @param summary the overdue series, if an alert that has left the result depends on one
 public record OverdueInputs(
-        Set<Labels> complete, Set<Labels> premature, Optional<LateData> summary) {
+        Set<Labels> complete,
+        Set<Labels> premature,
+        Set<Labels> lagged,
+        Optional<LateData> summary) {
     public static final OverdueInputs NONE =
-            new OverdueInputs(Set.of(), Set.of(), Optional.empty());
+            new OverdueInputs(Set.of(), Set.of(), Set.of(), Optional.empty());
+
+    /// What decides whether a new alert may have to wait.
+    ///
+    /// @param alerts selects the alerts that are about to fire
+    /// @param laggedSeries selects the series with a backlog that no rewind has covered
+    public record Firing(Predicate<Labels> alerts, Predicate<Labels> laggedSeries) {
+        public static final Firing NONE = new Firing(_ -> false, _ -> false);
+    }
 
     /// Checks the active alerts that a result lacks, and those in it that are about to fire.
     /// Blocks.
@@ -41,13 +54,13 @@ public record OverdueInputs(
             List<RuleIndex.Source> sources,
             Map<Labels, Long> active,
             List<AlertResult> results,
-            Predicate<Labels> aboutToFire,
+            Firing aboutToFire,
             long at)
             throws EvaluationException {
         var absent = new HashMap<>(active);
         results.forEach(result -> absent.remove(result.labels()));
         List<Labels> firing =
-                results.stream().map(AlertResult::labels).filter(aboutToFire).toList();
+                results.stream().map(AlertResult::labels).filter(aboutToFire.alerts()).toList();
         if (absent.isEmpty() && firing.isEmpty()) {
             return NONE;
         }
@@ -56,15 +69,24 @@ public record OverdueInputs(
         long since = absent.values().stream().reduce(at, Math::min);
         var complete = new HashSet<>(absent.keySet());
         var premature = new HashSet<Labels>();
+        var lagged = new HashSet<Labels>();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
                     source.expression().inputs(source.read(), since - source.delay(), at);
+            Predicate<InputSeries> hasLagged =
+                    input -> aboutToFire.laggedSeries().test(input.labels());
+            if (!firing.isEmpty() && inputs.stream().anyMatch(hasLagged)) {
+                var index = new Index(inputs, hasLagged);
+                firing.stream()
+                        .filter(alert -> index.affects(alert.without(ignored)))
+                        .forEach(lagged::add);
+            }
             List<InputSeries> overdue = inputs.stream().filter(input -> input.lag() > 0).toList();
             if (!overdue.isEmpty()) {
-                var index = new Index(inputs);
-                Predicate<Labels> isOverdue = alert -> index.isOverdue(alert.without(ignored));
+                var index = new Index(inputs, input -> input.lag() > 0);
+                Predicate<Labels> isOverdue = alert -> index.affects(alert.without(ignored));
                 firing.stream().filter(isOverdue).forEach(premature::add);
                 List<Labels> waiting = absent.keySet().stream().filter(isOverdue).toList();
                 waiting.forEach(complete::remove);
@@ -77,28 +99,29 @@ public record OverdueInputs(
         return new OverdueInputs(
                 complete,
                 premature,
+                lagged,
                 series == 0
                         ? Optional.empty()
                         : Optional.of(new LateData(series, Duration.ofMillis(lag), true)));
     }
 
-    /// The series of one selector, of which some are overdue.
+    /// The series of one selector, of which some are marked.
     private static final class Index {
         private final List<InputSeries> inputs;
+        private final Predicate<InputSeries> isMarked;
 
         /// By an alert's label names, then by those that a series shares, then by their values.
-        private final Map<Set<String>, Map<Set<String>, Map<Labels, Boolean>>> overdue =
+        private final Map<Set<String>, Map<Set<String>, Map<Labels, Boolean>>> marked =
                 new HashMap<>();
 
-        Index(List<InputSeries> inputs) {
+        Index(List<InputSeries> inputs, Predicate<InputSeries> isMarked) {
             this.inputs = inputs;
+            this.isMarked = isMarked;
         }
 
-        boolean isOverdue(Labels alert) {
-            return overdue
-                    .computeIfAbsent(alert.toMap().keySet(), this::project)
-                    .entrySet()
-                    .stream()
+        /// Whether an alert depends on a marked series.
+        boolean affects(Labels alert) {
+            return marked.computeIfAbsent(alert.toMap().keySet(), this::project).entrySet().stream()
                     .map(shared -> shared.getValue().get(alert.retain(shared.getKey())))
                     .filter(Objects::nonNull)
                     .reduce(Boolean::logicalOr)
@@ -110,7 +133,7 @@ public record OverdueInputs(
             for (InputSeries input : inputs) {
                 Labels shared = input.labels().retain(names);
                 index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
-                        .merge(shared, input.lag() > 0, Boolean::logicalOr);
+                        .merge(shared, isMarked.test(input), Boolean::logicalOr);
             }
             return index;
         }
