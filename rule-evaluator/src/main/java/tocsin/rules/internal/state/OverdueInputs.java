@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Which of the alerts that leave a rule's result, or are about to fire, depend on series that are
 /// overdue or have lagged.
@@ -44,8 +45,7 @@ public record OverdueInputs(
         public static final Firing NONE = new Firing(_ -> false, _ -> false);
     }
 
-    /// Checks the active alerts that a result lacks, and those in it that are about to fire.
-    /// Blocks.
+    /// Checks the active alerts that a result lacks, and those that are about to fire. Blocks.
     ///
     /// @param active each with the time from which its input matters, in the clock of `at`
     /// @throws EvaluationException if the storage fails
@@ -59,8 +59,11 @@ public record OverdueInputs(
             throws EvaluationException {
         var absent = new HashMap<>(active);
         results.forEach(result -> absent.remove(result.labels()));
+        // An alert that has waited for a rewind may leave the result before it is sent.
         List<Labels> firing =
-                results.stream().map(AlertResult::labels).filter(aboutToFire.alerts()).toList();
+                Stream.concat(results.stream().map(AlertResult::labels), absent.keySet().stream())
+                        .filter(aboutToFire.alerts())
+                        .toList();
         if (absent.isEmpty() && firing.isEmpty()) {
             return NONE;
         }
