@@ -2,6 +2,7 @@ package tocsin.rules.internal.state;
 
 import tocsin.rules.AlertState;
 import tocsin.rules.AlertState.Firing;
+import tocsin.rules.AlertState.Pending;
 import tocsin.rules.AlertState.Resolved;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.internal.replicated.AlertTimeline;
@@ -73,7 +74,7 @@ final class Reconciliation {
     /// @param found empty if the alert was never active in the rewind
     /// @return empty if the alert has state from an evaluation after the rewind, or none at all
     Optional<Result> apply(Optional<Refold.Track> found, AlertBatch batch) {
-        if (stored.map(RuleAlert::evaluatedAt).filter(last::isBefore).isPresent()
+        if (stored.map(RuleAlert::evaluatedAt).filter(justAfterLast()::isBefore).isPresent()
                 || (found.isEmpty() && stored.isEmpty())) {
             return Optional.empty();
         }
@@ -87,6 +88,9 @@ final class Reconciliation {
             alert = firing(alert, batch);
         } else {
             open.ifPresent(span -> withdraw(span, batch));
+            if (restartsTimer(fold)) {
+                alert = RuleAlerts.evaluated(alert, fold.state(), justAfterLast());
+            }
             if (fold.state().isEmpty()) {
                 alert =
                         lastResolved
@@ -98,6 +102,17 @@ final class Reconciliation {
                 new Result(
                         alert,
                         timeline(fold, found.map(Refold.Track::episodes).orElse(List.of()))));
+    }
+
+    /// Whether the alert's timer is corrected to start at the last evaluation. Dated then, it would
+    /// look like that of a member that has just started, and peers would restore the wrong one.
+    private boolean restartsTimer(AlertFold found) {
+        return found.state().equals(Optional.of(new Pending(last)))
+                && !found.state().equals(live.state());
+    }
+
+    private Instant justAfterLast() {
+        return last.plusMillis(1);
     }
 
     private void ended(RuleAlert incident, AlertBatch batch) {
