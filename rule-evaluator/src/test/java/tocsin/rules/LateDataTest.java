@@ -387,11 +387,7 @@ class LateDataTest {
     void aNewOwnerSendsTheIncidentsOfABacklogBeforeANewOne() {
         cluster.scrape(LOAD, LateDataTest::twoIncidents, stall(120, 401));
         load("{alert: High, expr: load == 1}");
-        var members =
-                Map.of(
-                        "a", member,
-                        "b", cluster.start("b").load("rules.yml", file),
-                        "c", cluster.start("c").load("rules.yml", file));
+        Map<String, TestCluster.Member> members = startPeers();
         passUntil(401);
         members.get(member.owners().getFirst()).kill();
         deliverAnotherSendersBacklog();
@@ -399,8 +395,65 @@ class LateDataTest {
         assertThat(pages()).containsExactly("150-210", "405-");
     }
 
+    /// The evaluation after 405 s reads the start of the backlog, and the next one a short peak.
+    @Test
+    void peersKeepATimerThatARewindHasCorrected() {
+        cluster.scrape(
+                LOAD,
+                second -> second == 135 || second == 420 ? 1 : 0,
+                second -> second < 120 ? second : Math.max(second, second <= 135 ? 404 : 419));
+        load("{alert: High, expr: load == 1, for: 15s}");
+        startPeers();
+        passUntil(400);
+        deliverAnotherSendersBacklog();
+        passUntil(500);
+        assertThat(pages()).isEmpty();
+    }
+
     private static double twoIncidents(long second) {
         return (second >= 150 && second < 210) || second >= 405 ? 1 : 0;
+    }
+
+    /// It is cut off while the alert waits for the rewind, which would be slow.
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void aMemberThatIsCutOffAfterABacklogBringsBackNoIncident(String name) {
+        cluster.scrape(LOAD, high(405, 435), stall(120, 401));
+        load("{alert: High, expr: load == 1}");
+        Map<String, TestCluster.Member> members = startPeers();
+        passUntil(400);
+        cluster.loop.after(Duration.ofSeconds(34), () -> cluster.cutOff(name));
+        deliverAnotherSendersBacklog();
+        cluster.pace = () -> Duration.ofSeconds(2);
+        passUntil(600);
+        assertThat(members.get(name).sentHere)
+                .as("after a heal, the newest version of an alert wins")
+                .extracting(alert -> time(alert.updatedAt()))
+                .containsOnly("405");
+    }
+
+    private Map<String, TestCluster.Member> startPeers() {
+        return Map.of(
+                "a", member,
+                "b", cluster.start("b").load("rules.yml", file),
+                "c", cluster.start("c").load("rules.yml", file));
+    }
+
+    /// The samples that it has missed follow a second after the heal.
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void aMemberThatHasJustRejoinedResolvesNothing(String name) {
+        cluster.scrape(LOAD, high(600, NEVER), PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        startPeers();
+        passUntil(100);
+        cluster.cutOff(name);
+        passUntil(700);
+        Instant next = member.groups().getFirst().ticks().getFirst().slot().plusSeconds(15);
+        cluster.loop.advance(Duration.between(cluster.loop.now(), next));
+        cluster.heal(name);
+        passUntil(800);
+        assertThat(pages()).containsExactly("600-");
     }
 
     @ParameterizedTest

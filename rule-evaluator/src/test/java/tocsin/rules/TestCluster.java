@@ -57,6 +57,7 @@ final class TestCluster {
     final class Member implements GroupOwnership, SampleSink {
         final PrometheusRegistry registry = new PrometheusRegistry();
         final List<Sample> written = new ArrayList<>();
+        final List<Alert> sentHere = new ArrayList<>();
         final RuleManager manager;
         long coverage = SampleCoverage.ALL;
         boolean informed = true;
@@ -84,6 +85,7 @@ final class TestCluster {
                                             this,
                                             alerts -> {
                                                 sent.addAll(alerts);
+                                                sentHere.addAll(alerts);
                                                 pager.accept(alerts);
                                             },
                                             (text, _) -> text,

@@ -482,11 +482,14 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     }
 
     boolean mayRewind() {
-        return !stopped && ownership.hasUsableSamples();
+        return !stopped && ownership.hasUsableSamples() && !rewinder.isSuspended();
     }
 
     boolean isReadyToRewind() {
-        return mayRewind() && !isResuming() && (!ownership.isOwner() || isUpToDate());
+        return mayRewind()
+                && !rewinder.hasJustRejoined()
+                && !isResuming()
+                && (!ownership.isOwner() || isUpToDate());
     }
 
     RewindReach reach() {

@@ -13,6 +13,7 @@ import tocsin.rules.internal.replicated.MapWrites;
 import tocsin.rules.internal.replicated.RewindStatus;
 import tocsin.rules.internal.replicated.RewindStatusSchema;
 import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.time.Deadline;
 import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
@@ -72,6 +73,7 @@ final class Rewinder implements LateSamples {
     private boolean stopped;
     private boolean inMajority = true;
     private Instant majorityLostAt = Instant.MIN;
+    private final Deadline rejoinWait;
 
     /// On the monotonic clock: when the queue got its first and its last mark, and until when
     /// rewinds and, after a restart, evaluations pause.
@@ -100,6 +102,7 @@ final class Rewinder implements LateSamples {
         this.arrivals = new Arrivals(loop, settle, lagged, this::checkSoon);
         this.queue = new RewindQueue(groups, this::onMarked);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
+        this.rejoinWait = new Deadline(loop, timing.rejoinWait());
         this.pausedUntil = loop.monotonicNanos();
         this.resumesAt = pausedUntil;
         cluster.watch(() -> loop.surely(this::onMembersChanged));
@@ -217,10 +220,25 @@ final class Rewinder implements LateSamples {
                 && (received.isBefore(time) || received.isBefore(majorityLostAt));
     }
 
+    @Override
+    public boolean isSuspended() {
+        onMembersChanged();
+        return isCutOffSince(Instant.MIN)
+                && loop.now().isBefore(majorityLostAt.plus(context.timing().isolationHold()));
+    }
+
+    @Override
+    public boolean hasJustRejoined() {
+        onMembersChanged();
+        return rejoinWait.isPending();
+    }
+
     private void onMembersChanged() {
         boolean now = cluster.isInMajority();
         if (inMajority && !now) {
             majorityLostAt = loop.now();
+        } else if (now && !inMajority) {
+            rejoinWait.restart();
         }
         inMajority = now;
     }

@@ -52,8 +52,8 @@ public final class AlertBatch {
         current.add(convert(alert, updatedAt));
     }
 
-    /// Adds a firing alert only to keep it from expiring. Dated at its start, it is older than
-    /// whatever else is known about the incident.
+    /// Adds a firing alert that the majority may know to have ended. Dated at its start, it is
+    /// older than whatever else is known about the incident.
     void addKeptAlive(RuleAlert alert, Instant firedAt) {
         add(alert, firedAt);
     }

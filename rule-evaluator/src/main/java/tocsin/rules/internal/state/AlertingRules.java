@@ -184,7 +184,8 @@ public final class AlertingRules {
         Instant began = Collections.max(List.of(hold.began(), lastCutOff));
         return time.isBefore(began.plus(expression.tolerance()))
                 && (!evaluation.inputs().complete().contains(alert)
-                        || evaluation.late().awaitsRewind(evaluation.rule()));
+                        || evaluation.late().awaitsRewind(evaluation.rule())
+                        || evaluation.late().hasJustRejoined());
     }
 
     /// Held alerts do not count, because Prometheus would not have them.
@@ -228,7 +229,7 @@ public final class AlertingRules {
         long sampleMillis = evaluation.group().sampleMillis(tick.slot());
         var samples = new ArrayList<Sample>();
         boolean fires = false;
-        boolean minority = rule.readsPushedSamples() && !evaluation.late().isInMajority();
+        boolean minority = isInMinority(evaluation);
         boolean cutOff = minority && evaluation.late().isCutOffSince(tick.slot().minus(interval));
         boolean keepsAlive =
                 minority && !quiet && rule.keepAlive(tick.slot(), settings.get().resendDelay());
@@ -262,6 +263,10 @@ public final class AlertingRules {
         return new Outcome(samples, batch, fires, holds, overtaken);
     }
 
+    private static boolean isInMinority(Evaluation evaluation) {
+        return evaluation.rule().readsPushedSamples() && !evaluation.late().isInMajority();
+    }
+
     private void publish(Evaluation evaluation, Change change, boolean quiet, AlertBatch batch) {
         Rule rule = evaluation.rule();
         RuleAlert alert = change.alert();
@@ -292,18 +297,19 @@ public final class AlertingRules {
 
     /// Whether a new alert is left to the rewind of its sender's backlog. If it has fired on a part
     /// of the backlog, the rest may show that it has ended. If the backlog is complete, it may hold
-    /// earlier incidents, which must be sent first.
+    /// earlier incidents, which must be sent first. While rewinds are suspended, only an alert that
+    /// has left the result waits.
     private boolean awaitsBacklog(Evaluation evaluation, Change change) {
+        LateSamples late = evaluation.late();
+        Instant oldest = evaluation.slot().minus(backlogWait);
+        if (change.after().firedAt().filter(oldest::isBefore).isEmpty()
+                || (late.isSuspended() && change.after().hold().isEmpty())) {
+            return false;
+        }
         Labels alert = change.alert().labels();
         OverdueInputs inputs = evaluation.inputs();
-        Rule rule = evaluation.rule();
-        return change.after()
-                        .firedAt()
-                        .filter(evaluation.slot().minus(backlogWait)::isBefore)
-                        .isPresent()
-                && ((inputs.premature().contains(alert) && evaluation.late().awaitsBacklog(rule))
-                        || (inputs.lagged().contains(alert)
-                                && evaluation.late().awaitsRewind(rule)));
+        return (inputs.premature().contains(alert) && late.awaitsBacklog(evaluation.rule()))
+                || (inputs.lagged().contains(alert) && late.awaitsRewind(evaluation.rule()));
     }
 
     private Optional<AlertTimeline> changedTimeline(Rule rule, Change change, Instant slot) {
@@ -344,7 +350,12 @@ public final class AlertingRules {
         boolean due =
                 RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
         if (due || isUnconfirmed(evaluation, alert)) {
-            batch.add(alert, evaluation.slot());
+            if (isInMinority(evaluation)
+                    && alert.state().orElseThrow() instanceof AlertState.Firing firing) {
+                batch.addKeptAlive(alert, firing.firedAt());
+            } else {
+                batch.add(alert, evaluation.slot());
+            }
         }
         return due ? RuleAlerts.sent(alert, evaluation.slot()) : alert;
     }

@@ -52,6 +52,7 @@ public record RuleTiming(
                             /* minWait= */ Duration.ofSeconds(10),
                             /* maxWait= */ Duration.ofMinutes(2),
                             /* maxPause= */ Duration.ofSeconds(30),
+                            /* rejoinWait= */ Duration.ofSeconds(5),
                             /* budget= */ Duration.ofMinutes(10),
                             /* reach= */ Duration.ofHours(4)));
 
@@ -99,6 +100,8 @@ public record RuleTiming(
     /// @param maxWait and at most this. Raising it delays the pages of a sender that always lags
     /// @param maxPause the pause after a rewind is a quarter of the time that it covered, up to
     ///   this. Lowering it costs CPU; raising it delays the next backlog
+    /// @param rejoinWait how long a member that has regained the majority expects its peers'
+    ///   samples to take. Raising it delays resolutions; lowering it judges alerts on old samples
     /// @param budget after this long, a rewind skips to the present. Raising it delays later
     ///   backlogs; lowering it leaves more of the record uncorrected
     /// @param reach how far back a rewind goes at most. Raising it keeps more replicated history
@@ -108,6 +111,7 @@ public record RuleTiming(
             Duration minWait,
             Duration maxWait,
             Duration maxPause,
+            Duration rejoinWait,
             Duration budget,
             Duration reach) {}
 }
