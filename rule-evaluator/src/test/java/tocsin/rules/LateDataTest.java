@@ -410,6 +410,21 @@ class LateDataTest {
         assertThat(pages()).isEmpty();
     }
 
+    @Test
+    void aNewOwnersRewindDoesNotWaitForThePauseAfterItsLast() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+        load("{record: 'host:load', expr: load}, {alert: High, expr: 'host:load == 1'}");
+        Map<String, TestCluster.Member> members = startPeers();
+        passUntil(404);
+        TestCluster.Member owner = members.get(member.owners().getFirst());
+        owner.kill();
+        cluster.pass(5);
+        assertThat(members.values())
+                .filteredOn(each -> !each.equals(owner))
+                .extracting(each -> each.metric("tocsin_rule_rewinds"))
+                .containsExactlyInAnyOrder(1.0, 2.0);
+    }
+
     private static double twoIncidents(long second) {
         return (second >= 150 && second < 210) || second >= 405 ? 1 : 0;
     }

@@ -68,6 +68,11 @@ final class Rewinder implements LateSamples {
     private boolean backlogQueued;
 
     private boolean backlogInRound;
+
+    /// Whether marks of a group that was taken over are queued. Its alerts are held until they are
+    /// rewound, so they do not wait for the pause.
+    private boolean takeoverQueued;
+
     private boolean checkScheduled;
     private boolean started;
     private boolean stopped;
@@ -179,6 +184,7 @@ final class Rewinder implements LateSamples {
                         .filter(_ -> status.updatedAt().isAfter(reach))
                         .ifPresent(unfinished::add));
         queue.acquired(group, Collections.min(unfinished));
+        takeoverQueued |= group.alertingRules().stream().map(Rule::key).anyMatch(queue::contains);
     }
 
     @Override
@@ -290,7 +296,7 @@ final class Rewinder implements LateSamples {
     /// as the samples were late.
     private boolean isDue() {
         long now = loop.monotonicNanos();
-        if (firstMarked.isEmpty() || now - pausedUntil < 0) {
+        if (firstMarked.isEmpty() || (now - pausedUntil < 0 && !takeoverQueued)) {
             return false;
         }
         Duration waited = Duration.ofNanos(now - firstMarked.getAsLong());
@@ -313,6 +319,7 @@ final class Rewinder implements LateSamples {
         var planned = new RewindRound(context, queue, metrics, () -> onRoundEnd(start, covered));
         boolean hasWork = planned.plan(this);
         backlogQueued &= firstMarked.isPresent();
+        takeoverQueued &= firstMarked.isPresent();
         if (hasWork) {
             round = Optional.of(planned);
             backlogInRound = backlog;
