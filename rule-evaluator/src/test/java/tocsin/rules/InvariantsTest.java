@@ -3,6 +3,8 @@ package tocsin.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
@@ -37,31 +39,41 @@ class InvariantsTest {
 
     @Test
     void punctualSendersGiveThePagesAndValuesOfThePlainFold() {
-        Seeded.forAll(
-                SEEDS,
-                Trial::new,
-                trial -> {
-                    trial.start("a");
-                    trial.run();
-                    trial.assertRecordIsComplete();
-                    trial.assertNothingEndsEarly();
-                    trial.assertPagesAreThoseOfTheOracle();
-                    assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds"))
-                            .isBetween(5.0, 6.0);
-                });
+        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkPunctual);
+    }
+
+    @Test
+    void aRewindReopensNoIncidentThatWasResolved() {
+        Seeded.forSeed(232, Trial::new, InvariantsTest::checkPunctual);
+    }
+
+    private static void checkPunctual(Trial trial) {
+        trial.start("a");
+        trial.run();
+        trial.assertRecordIsComplete();
+        trial.assertNothingEndsEarly();
+        trial.assertPagesAreThoseOfTheOracle();
+        assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds")).isBetween(5.0, 6.0);
     }
 
     @Test
     void laggingSendersLoseNoIncidentAndResolveNothing() {
-        Seeded.forAll(
-                SEEDS,
-                Trial::new,
-                trial -> {
-                    trial.lag();
-                    trial.start("a");
-                    trial.run();
-                    trial.assertLateButRight();
-                });
+        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkLagging);
+    }
+
+    /// In these cases, a rewind starts within `keep_firing_for`, within an incident that was
+    /// withdrawn, and within a pending period that only an earlier rewind saw.
+    @ParameterizedTest
+    @ValueSource(ints = {75, 163, 295})
+    void aRewindStartsFromTheRightState(int seed) {
+        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkLagging);
+    }
+
+    private static void checkLagging(Trial trial) {
+        trial.lag();
+        trial.start("a");
+        trial.run();
+        trial.assertLateButRight();
     }
 
     @Test
@@ -226,7 +238,8 @@ class InvariantsTest {
                 assertThat(stored)
                         .as("wrong on %s", name)
                         .filteredOn(line -> !wanted.contains(line))
-                        .allMatch(line -> line.endsWith("stale"));
+                        .filteredOn(line -> !line.endsWith("stale"))
+                        .isEmpty();
             }
         }
 

@@ -18,12 +18,17 @@ public final class Seeded {
     /// Checks `cases` inputs.
     public static <T> void forAll(int cases, Function<Draw, T> generator, Check<T> property) {
         for (int seed = 0; seed < cases; seed++) {
-            T input = generator.apply(new Draw(seed));
-            try {
-                property.check(input);
-            } catch (AssertionError | Exception e) {
-                throw new AssertionError("seed " + seed + ", input " + input + ": " + e, e);
-            }
+            forSeed(seed, generator, property);
+        }
+    }
+
+    /// Checks the input of one seed, such as one that has shown a fault.
+    public static <T> void forSeed(int seed, Function<Draw, T> generator, Check<T> property) {
+        T input = generator.apply(new Draw(seed));
+        try {
+            property.check(input);
+        } catch (AssertionError | Exception e) {
+            throw new AssertionError("seed " + seed + ", input " + input + ": " + e, e);
         }
     }
 

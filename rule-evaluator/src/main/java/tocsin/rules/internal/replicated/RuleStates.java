@@ -173,6 +173,16 @@ public final class RuleStates {
         }
     }
 
+    /// Like [#put], for an alert that has a timeline. If it began and ended within a rewind, it
+    /// gets a tombstone, since only that has its labels for the next rewind.
+    public void putRewound(String rule, RuleAlert evaluated) {
+        put(rule, evaluated);
+        var key = new RuleAlertKey(rule, evaluated.labels().fingerprint());
+        if (evaluated.state().isEmpty() && map.get(key).isEmpty()) {
+            MapWrites.put(map, key, evaluated);
+        }
+    }
+
     /// Like [#put], on this member only, until the alert's next write on any member.
     public void putLocally(String rule, RuleAlert evaluated) {
         remember(new RuleAlertKey(rule, evaluated.labels().fingerprint()), Optional.of(evaluated));

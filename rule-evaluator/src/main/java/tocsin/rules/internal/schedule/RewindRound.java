@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.evaluation.GroupRewind;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.Rule;
@@ -8,6 +9,7 @@ import tocsin.rules.internal.state.AlertBatch;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.time.Deadline;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,12 +112,19 @@ final class RewindRound {
     }
 
     private Instant first(GroupScheduler scheduler, Rule rule, Instant from) {
-        Instant wanted = Collections.max(List.of(from, scheduler.reach().floor(rule)));
+        Instant floor = scheduler.reach().floor(rule);
         Instant horizon = scheduler.reach().horizon();
-        if (wanted.isBefore(horizon)) {
+        if (from.isBefore(horizon) && floor.isBefore(horizon)) {
             metrics.truncated("reach");
         }
-        return scheduler.slots().atOrAfter(wanted.isBefore(horizon) ? horizon : wanted);
+        // Timelines do not say since when an alert was kept firing, so that time is folded again.
+        Duration kept =
+                rule.spec() instanceof RuleSpec.Alerting spec
+                        ? spec.keepFiringFor()
+                        : Duration.ZERO;
+        return scheduler
+                .slots()
+                .atOrAfter(Collections.max(List.of(from.minus(kept), floor, horizon)));
     }
 
     boolean contains(String ruleKey) {

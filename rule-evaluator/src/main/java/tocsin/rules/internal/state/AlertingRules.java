@@ -432,7 +432,7 @@ public final class AlertingRules {
             outcome.apply(Optional.ofNullable(tracks.get(alert)), batch)
                     .ifPresent(result -> {
                         timelines.put(rule.key(), alert, result.timeline());
-                        states.put(rule.key(), result.alert());
+                        states.putRewound(rule.key(), result.alert());
                     });
         }
         return batch;

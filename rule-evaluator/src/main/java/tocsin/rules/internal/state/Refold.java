@@ -18,6 +18,7 @@ import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,8 +101,10 @@ public final class Refold {
         now.firedAt().ifPresent(firedAt -> spans.add(new Span(firedAt, Instant.MAX)));
         notified.put(stored.labels().fingerprint(), spans);
         var episodes = new ArrayList<>(timeline.episodes());
-        // An owner of an earlier release keeps no timeline.
+        // An owner of an earlier release keeps no timeline. An incident that is in the timeline
+        // without an episode was withdrawn.
         if (stored.state().orElse(null) instanceof AlertState.Resolved over
+                && spans.stream().noneMatch(new Span(over.firedAt(), over.resolvedAt())::overlaps)
                 && episodes.stream()
                         .noneMatch(episode -> episode.endedAt().isAfter(over.activeAt()))) {
             episodes.add(
@@ -212,17 +215,20 @@ public final class Refold {
         return samples;
     }
 
-    /// Whether a held incident goes on when its alert returns: within the tolerance, or if the
-    /// receivers know it as one incident.
+    /// Whether a held incident goes on when its alert returns. If the receivers know the incident,
+    /// it does unless they have heard of its end. Otherwise it does within the tolerance.
     private boolean bridges(Track track, Instant at, Duration tolerance) {
         Instant since = track.fold.hold().orElseThrow().since();
-        return track.fold.firedAt().isPresent()
-                && (!at.isAfter(since.plus(tolerance))
-                        || notified
-                                .getOrDefault(track.result.labels().fingerprint(), List.of())
-                                .stream()
-                                .anyMatch(span ->
-                                        span.start().isBefore(since) && span.end().isAfter(at)));
+        Optional<Span> incident = track.fold.firedAt().map(firedAt -> new Span(firedAt, since));
+        if (incident.isEmpty()) {
+            return false;
+        }
+        return notified.getOrDefault(track.result.labels().fingerprint(), List.of()).stream()
+                .filter(incident.get()::overlaps)
+                .map(Span::end)
+                .max(Comparator.naturalOrder())
+                .orElse(since.plus(tolerance).plusMillis(1))
+                .isAfter(at);
     }
 
     /// The number of alerts and ended incidents that it keeps in memory.
