@@ -138,6 +138,19 @@ class LateDataTest {
                 .isEqualTo(String.valueOf(135 + tolerance));
     }
 
+    /// The alert is held from 165 s, and its next resend would be at 225 s.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeldAlertThatGoesOnIsSentAtOnce(boolean backlog) {
+        cluster.scrape(LOAD, high(0, NEVER), backlog ? stall(165, 192) : outage(165, 180));
+        load("{alert: High, expr: 'last_over_time(load[15s]) == 1'}");
+        passUntil(179);
+        assertThat(rule().lateAlerts()).isNotEmpty();
+        cluster.sent.clear();
+        passUntil(194);
+        assertThat(cluster.sent).extracting(alert -> time(alert.startsAt())).containsExactly("0");
+    }
+
     @Test
     void anotherHostsLagDelaysNoResolution() {
         cluster.scrape(LOAD, high(0, 300), PUNCTUAL);

@@ -101,6 +101,14 @@ public final class AlertingRules {
                     ? alert.lastSentAt().isEmpty()
                     : after.isActive() != before.isActive();
         }
+
+        /// Whether a held incident goes on. It is then sent at once, because the other side of a
+        /// partition may have resolved it in the pipeline.
+        boolean resumes() {
+            return before.hold().isPresent()
+                    && after.hold().isEmpty()
+                    && after.firedAt().isPresent();
+        }
     }
 
     /// Advances a rule's alerts, except those that have state from a later evaluation.
@@ -273,7 +281,7 @@ public final class AlertingRules {
         if (change.before().isResolvedBy(change.after()) && !evaluation.tick().again()) {
             alert = sendResolved(evaluation, alert, batch);
         } else if (!quiet && !awaitsBacklog(evaluation, change)) {
-            alert = sendIfDue(evaluation, alert, batch);
+            alert = sendIfDue(evaluation, change, batch);
         }
         if (evaluation.group().isShadow() && !RuleAlerts.isActive(alert)) {
             // Forgotten at once, so that its resolution is not resent when the group goes live.
@@ -346,10 +354,11 @@ public final class AlertingRules {
         return RuleAlerts.sent(alert, evaluation.slot());
     }
 
-    private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
+    private RuleAlert sendIfDue(Evaluation evaluation, Change change, AlertBatch batch) {
+        RuleAlert alert = change.alert();
         boolean due =
                 RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
-        if (due || isUnconfirmed(evaluation, alert)) {
+        if (due || change.resumes() || isUnconfirmed(evaluation, alert)) {
             if (isInMinority(evaluation)
                     && alert.state().orElseThrow() instanceof AlertState.Firing firing) {
                 batch.addKeptAlive(alert, firing.firedAt());

@@ -85,7 +85,7 @@ final class Reconciliation {
                         .orElseGet(() ->
                                 RuleAlerts.evaluated(stored.orElseThrow(), Optional.empty(), last));
         if (fold.firedAt().isPresent()) {
-            alert = firing(alert, batch);
+            alert = firing(alert, live.hold().isPresent() && fold.hold().isEmpty(), batch);
         } else {
             open.ifPresent(span -> withdraw(span, batch));
             if (restartsTimer(fold)) {
@@ -165,7 +165,8 @@ final class Reconciliation {
         return new AlertFold(found.state(), Optional.of(new Hold(since, began, Optional.empty())));
     }
 
-    private RuleAlert firing(RuleAlert alert, AlertBatch batch) {
+    /// @param resumes whether it ends a hold, during which a peer may have resolved the alert
+    private RuleAlert firing(RuleAlert alert, boolean resumes, AlertBatch batch) {
         if (open.isEmpty()) {
             batch.add(alert, nextUpdate());
             correction = Optional.of(new Correction(false, now));
@@ -178,8 +179,8 @@ final class Reconciliation {
                         alert,
                         Optional.of(new Firing(found.activeAt(), firedAt, found.keptSince())),
                         last);
-        if (firedAt.isBefore(open.get().start())) {
-            // The pipeline needs its real start to judge the missed incidents that it inhibits.
+        // The pipeline needs its real start to judge the missed incidents that it inhibits.
+        if (resumes || firedAt.isBefore(open.get().start())) {
             batch.add(continued, nextUpdate());
         }
         return RuleAlerts.withLastSent(continued, stored.flatMap(RuleAlert::lastSentAt));
