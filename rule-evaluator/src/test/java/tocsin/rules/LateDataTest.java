@@ -453,6 +453,8 @@ class LateDataTest {
         cluster.loop.after(Duration.ofSeconds(34), () -> cluster.cutOff(name));
         deliverAnotherSendersBacklog();
         cluster.pace = () -> Duration.ofSeconds(2);
+        passUntil(520);
+        assertThat(members.get(name).sentHere).isEmpty();
         passUntil(600);
         assertThat(members.get(name).sentHere)
                 .as("after a heal, the newest version of an alert wins")
@@ -465,6 +467,23 @@ class LateDataTest {
                 "a", member,
                 "b", cluster.start("b").load("rules.yml", file),
                 "c", cluster.start("c").load("rules.yml", file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void aMemberThatWasCutOffDoesNotPassItsOldIncidentOffAsANewOne(String name) {
+        cluster.scrape(LOAD, second -> second < 120 || second >= 195 ? 1 : 0, PUNCTUAL);
+        load("{alert: High, expr: load == 1, for: 30s}");
+        Map<String, TestCluster.Member> members = startPeers();
+        passUntil(100);
+        cluster.cutOff(name);
+        passUntil(209);
+        cluster.heal(name);
+        cluster.loop.advance(Duration.ofMillis(500));
+        assertThat(members.values())
+                .flatExtracting(each -> each.alerts().values())
+                .extracting(state -> time(state.activeAt()))
+                .containsExactly("195", "195", "195");
     }
 
     /// The samples that it has missed follow a second after the heal.

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public final class RuleStates {
     private final EventLoop loop;
     private final Map<String, Map<Fingerprint, RuleAlert>> byRule = new HashMap<>();
     private final Map<String, Instant> lastWrites = new HashMap<>();
+
+    /// The alerts with a local state that must not replace a peer's new timer.
+    private final Set<RuleAlertKey> inDoubt = new HashSet<>();
 
     public RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, EventLoop loop) {
         this.map = map;
@@ -50,6 +54,7 @@ public final class RuleStates {
         RuleAlert own = byRule.getOrDefault(key.rule(), Map.of()).get(key.alert());
         if (own == null
                 || own.evaluatedAt().isBefore(start)
+                || inDoubt.contains(key)
                 || !incoming.state().equals(Optional.of(new AlertState.Pending(start)))) {
             return;
         }
@@ -95,6 +100,7 @@ public final class RuleStates {
     }
 
     private void remember(RuleAlertKey key, Optional<RuleAlert> alert) {
+        inDoubt.remove(key);
         if (alert.flatMap(RuleAlert::state).isPresent()) {
             byRule.computeIfAbsent(key.rule(), _ -> new LinkedHashMap<>())
                     .put(key.alert(), alert.get());
@@ -184,8 +190,15 @@ public final class RuleStates {
     }
 
     /// Like [#put], on this member only, until the alert's next write on any member.
-    public void putLocally(String rule, RuleAlert evaluated) {
-        remember(new RuleAlertKey(rule, evaluated.labels().fingerprint()), Optional.of(evaluated));
+    ///
+    /// @param timerRuns whether it is pending and in the result. Otherwise it has probably ended on
+    ///   the peers, and a timer that they start belongs to a new incident
+    public void putLocally(String rule, RuleAlert evaluated, boolean timerRuns) {
+        var key = new RuleAlertKey(rule, evaluated.labels().fingerprint());
+        remember(key, Optional.of(evaluated));
+        if (!timerRuns && evaluated.state().isPresent()) {
+            inDoubt.add(key);
+        }
     }
 
     /// The keys of the rules that have alerts.

@@ -226,8 +226,9 @@ final class Rewinder implements LateSamples {
                 && (received.isBefore(time) || received.isBefore(majorityLostAt));
     }
 
-    @Override
-    public boolean isSuspended() {
+    /// Whether rewinds wait because this member is cut off. They would date what its old samples
+    /// show at the present, and so override what the majority has seen since.
+    boolean isSuspended() {
         onMembersChanged();
         return isCutOffSince(Instant.MIN)
                 && loop.now().isBefore(majorityLostAt.plus(context.timing().isolationHold()));

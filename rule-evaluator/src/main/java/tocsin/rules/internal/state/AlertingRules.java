@@ -249,10 +249,11 @@ public final class AlertingRules {
                     && (keepsAlive || isUnconfirmed(evaluation, change.alert()))) {
                 batch.addKeptAlive(change.alert(), change.after().firedAt().get());
             }
-            if (cutOff && known) {
+            boolean waits = awaitsBacklog(evaluation, change);
+            if (cutOff && (known || waits)) {
                 keepLocally(evaluation, change);
             } else {
-                publish(evaluation, change, quiet || provisional, batch);
+                publish(evaluation, change, quiet || provisional || waits, batch);
             }
             AlertSeries.add(
                     evaluation.spec(),
@@ -280,7 +281,7 @@ public final class AlertingRules {
         RuleAlert alert = change.alert();
         if (change.before().isResolvedBy(change.after()) && !evaluation.tick().again()) {
             alert = sendResolved(evaluation, alert, batch);
-        } else if (!quiet && !awaitsBacklog(evaluation, change)) {
+        } else if (!quiet) {
             alert = sendIfDue(evaluation, change, batch);
         }
         if (evaluation.group().isShadow() && !RuleAlerts.isActive(alert)) {
@@ -293,31 +294,32 @@ public final class AlertingRules {
         states.put(rule.key(), alert);
     }
 
-    /// A member that is cut off learns nothing about the alerts that it knows. What it infers from
-    /// its old samples must not override what the other members have seen when the partition heals.
+    /// A member that is cut off learns nothing about the alerts that it knows, or that wait for a
+    /// rewind. What it infers from its old samples must not override what the other members have
+    /// seen when the partition heals.
     private void keepLocally(Evaluation evaluation, Change change) {
         Rule rule = evaluation.rule();
         Fingerprint id = change.alert().labels().fingerprint();
         changedTimeline(rule, change, evaluation.slot())
                 .ifPresent(timeline -> timelines.putLocally(rule.key(), id, timeline));
-        states.putLocally(rule.key(), change.alert());
+        boolean timerRuns = change.after().hold().isEmpty() && change.after().firedAt().isEmpty();
+        states.putLocally(rule.key(), change.alert(), timerRuns);
     }
 
     /// Whether a new alert is left to the rewind of its sender's backlog. If it has fired on a part
-    /// of the backlog, the rest may show that it has ended. If the backlog is complete, it may hold
-    /// earlier incidents, which must be sent first. While rewinds are suspended, only an alert that
-    /// has left the result waits.
+    /// of the backlog, or has left the result again, the rewind may show that it has ended. If the
+    /// backlog is complete, it may hold earlier incidents, which must be sent first.
     private boolean awaitsBacklog(Evaluation evaluation, Change change) {
-        LateSamples late = evaluation.late();
         Instant oldest = evaluation.slot().minus(backlogWait);
-        if (change.after().firedAt().filter(oldest::isBefore).isEmpty()
-                || (late.isSuspended() && change.after().hold().isEmpty())) {
+        if (!change.isNews() || change.after().firedAt().filter(oldest::isBefore).isEmpty()) {
             return false;
         }
         Labels alert = change.alert().labels();
         OverdueInputs inputs = evaluation.inputs();
-        return (inputs.premature().contains(alert) && late.awaitsBacklog(evaluation.rule()))
-                || (inputs.lagged().contains(alert) && late.awaitsRewind(evaluation.rule()));
+        LateSamples late = evaluation.late();
+        return (inputs.lagged().contains(alert) || change.after().hold().isPresent())
+                ? late.awaitsRewind(evaluation.rule())
+                : inputs.premature().contains(alert) && late.awaitsBacklog(evaluation.rule());
     }
 
     private Optional<AlertTimeline> changedTimeline(Rule rule, Change change, Instant slot) {

@@ -47,11 +47,6 @@ public interface LateSamples {
                 }
 
                 @Override
-                public boolean isSuspended() {
-                    return false;
-                }
-
-                @Override
                 public boolean hasJustRejoined() {
                     return false;
                 }
@@ -78,10 +73,6 @@ public interface LateSamples {
     /// Whether this member reaches no majority, and has received no sample since this time or since
     /// it lost the majority.
     boolean isCutOffSince(Instant time);
-
-    /// Whether rewinds wait because this member is cut off. They would date what its old samples
-    /// show at the present, and so override what the majority has seen since.
-    boolean isSuspended();
 
     /// Whether this member has just regained the majority, so that its peers' samples are to come.
     boolean hasJustRejoined();
