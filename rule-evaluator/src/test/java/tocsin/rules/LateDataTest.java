@@ -305,6 +305,30 @@ class LateDataTest {
         assertThat(pages()).containsExactly("150-210");
     }
 
+    /// The owner's state outlives it, but the alert that it has just sent may not. A peer sees the
+    /// end in a current evaluation, and a restarted member in a rewind.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIncidentThatBeganJustBeforeACrashIsSentWholeIfItHasEnded(boolean peers) {
+        cluster.scrape(LOAD, high(150, 165), PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        Map<String, TestCluster.Member> members = peers ? startPeers() : Map.of("a", member);
+        passUntil(164);
+        assertThat(pages()).containsExactly("150-");
+        members.get(member.owners().getFirst()).kill();
+        cluster.sent.clear();
+        if (!peers) {
+            passUntil(209);
+            cluster.start("a").load("rules.yml", file);
+        }
+        passUntil(220);
+        assertThat(cluster.sent)
+                .extracting(
+                        alert -> time(alert.startsAt()) + " " + alert.isResolved(alert.updatedAt()))
+                .containsOnly("150 false", "150 true")
+                .startsWith("150 false", "150 true");
+    }
+
     @Test
     void aRewindDoesNotGoBackBeforeTheRuleWasLoaded() {
         cluster.scrape(LOAD, high(150, 210), stall(120, 400));

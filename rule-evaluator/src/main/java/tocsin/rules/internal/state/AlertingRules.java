@@ -341,13 +341,15 @@ public final class AlertingRules {
 
     /// Sends the end of an incident at once, before a later evaluation can start another. One that
     /// lies wholly within missed evaluations is left to a rewind, where there is one, because its
-    /// samples may still be arriving.
+    /// samples may still be arriving. One that the previous owner may have lost is sent as missed,
+    /// and the pipeline notifies its start only if that has not happened.
     private static RuleAlert sendResolved(
             Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
-        if (alert.lastSentAt().isPresent()) {
+        var resolved = (AlertState.Resolved) alert.state().orElseThrow();
+        boolean sent = alert.lastSentAt().isPresent();
+        if (sent && !resolved.firedAt().isAfter(evaluation.rule().unconfirmedSince())) {
             batch.add(alert, evaluation.slot());
-        } else if (evaluation.rule().readsPushedSamples()) {
-            var resolved = (AlertState.Resolved) alert.state().orElseThrow();
+        } else if (!sent && evaluation.rule().readsPushedSamples()) {
             evaluation.late().rewind(evaluation.rule(), resolved.firedAt());
             return RuleAlerts.evaluated(alert, Optional.empty(), evaluation.slot());
         } else {
@@ -439,6 +441,7 @@ public final class AlertingRules {
                             refold,
                             states.get(rule.key(), alert),
                             timelines.get(rule.key(), alert),
+                            rule.unconfirmedSince(),
                             states.now());
             outcome.apply(Optional.ofNullable(tracks.get(alert)), batch)
                     .ifPresent(result -> {

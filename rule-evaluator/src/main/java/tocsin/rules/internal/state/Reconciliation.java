@@ -27,6 +27,7 @@ import java.util.Optional;
 final class Reconciliation {
     private final Instant first;
     private final Instant last;
+    private final Instant unconfirmedSince;
     private final Instant now;
     private final Optional<RuleAlert> stored;
     private final AlertTimeline timeline;
@@ -47,9 +48,17 @@ final class Reconciliation {
     /// The alert's corrected state.
     record Result(RuleAlert alert, AlertTimeline timeline) {}
 
-    Reconciliation(Refold refold, Optional<RuleAlert> stored, AlertTimeline timeline, Instant now) {
+    /// @param unconfirmedSince an incident that began later may have been lost with an earlier
+    ///   owner
+    Reconciliation(
+            Refold refold,
+            Optional<RuleAlert> stored,
+            AlertTimeline timeline,
+            Instant unconfirmedSince,
+            Instant now) {
         this.first = refold.first();
         this.last = refold.last();
+        this.unconfirmedSince = unconfirmedSince;
         this.now = now;
         this.stored = stored;
         this.timeline = timeline;
@@ -122,8 +131,12 @@ final class Reconciliation {
             return;
         }
         if (open.filter(span::overlaps).isPresent()) {
+            if (open.get().start().isAfter(unconfirmedSince)) {
+                batch.addMissed(incident, nextUpdate());
+            } else {
+                batch.addEnded(incident, nextUpdate());
+            }
             open = Optional.empty();
-            batch.addEnded(incident, nextUpdate());
         } else if (span.start().isBefore(first)) {
             // It fired before the rewind, so it was sent then.
             return;
