@@ -220,6 +220,21 @@ final class MissedIncidentsTest {
     }
 
     @Test
+    void anInhibitedIncidentThatAnEarlierOwnerSawBeginEndsBeforeItsSource() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        send(a, firing("Host", 0));
+        advanceTo(200);
+        send(a, firing("Site", 0));
+        send(a, firing("Host", 0));
+        advanceTo(328);
+        missed(a, ended("Host", 0, 300));
+        send(a, ended("Site", 0, 315));
+        world.advance(600);
+        assertThat(received).containsExactly("Site 0", "Site 0-315");
+    }
+
+    @Test
     void aSourceThatHasResolvedStillInhibits() {
         Member a = start("a");
         send(a, firing("Site", 0));

@@ -131,13 +131,20 @@ public final class Backlog implements AlertStore.Listener {
             boolean taken =
                     known.isPresent()
                             ? update(known.get(), alert, write)
-                            : add(alert, missed, write);
+                            : add(alert, missed && !couldOutlastInhibitor(alert), write);
             if (!taken) {
                 passed.add(alert);
             }
         }
         return new Admitted(
                 passed, CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
+    }
+
+    /// Whether an incident is stored as firing, and would stay so while it waits for sources. It is
+    /// resolved at once instead, because the end of its inhibitor would have it notified.
+    private boolean couldOutlastInhibitor(Alert incident) {
+        return isStoredAsFiring(BacklogEntry.Key.of(incident))
+                && parts.routing().get().canBeInhibited(incident);
     }
 
     /// Makes an incident count as ended even if the rule's clock is ahead of this loop's.
