@@ -62,9 +62,10 @@ class InvariantsTest {
     }
 
     /// In these cases, a rewind starts within `keep_firing_for`, within an incident that was
-    /// withdrawn, and within a pending period that only an earlier rewind saw.
+    /// withdrawn, within a pending period that only an earlier rewind saw, and just after an alert
+    /// began to be kept firing.
     @ParameterizedTest
-    @ValueSource(ints = {75, 163, 295})
+    @ValueSource(ints = {75, 163, 295, 422})
     void aRewindStartsFromTheRightState(int seed) {
         Seeded.forSeed(seed, Trial::new, InvariantsTest::checkLagging);
     }
@@ -78,17 +79,19 @@ class InvariantsTest {
 
     @Test
     void crashesAndReloadsDuringALagChangeNothing() {
-        Seeded.forAll(
-                SEEDS,
-                Trial::new,
-                trial -> {
-                    trial.lag();
-                    List.of("a", "b", "c")
-                            .subList(0, trial.random.nextBoolean() ? 1 : 3)
-                            .forEach(trial::start);
-                    trial.run(trial::crashOrReload);
-                    trial.assertLateButRight();
-                });
+        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkCrashes);
+    }
+
+    @Test
+    void aRuleThatRunsWhileItsInputIsRewoundIsCorrectedToo() {
+        Seeded.forSeed(214, Trial::new, InvariantsTest::checkCrashes);
+    }
+
+    private static void checkCrashes(Trial trial) {
+        trial.lag();
+        List.of("a", "b", "c").subList(0, trial.random.nextBoolean() ? 1 : 3).forEach(trial::start);
+        trial.run(trial::crashOrReload);
+        trial.assertLateButRight();
     }
 
     @Test

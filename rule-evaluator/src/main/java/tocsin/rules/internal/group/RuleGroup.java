@@ -85,6 +85,11 @@ public final class RuleGroup {
         return interval;
     }
 
+    /// Rounds a duration up to a multiple of the interval.
+    public Duration wholeIntervals(Duration span) {
+        return interval().multipliedBy(Math.ceilDiv(span.toMillis(), interval().toMillis()));
+    }
+
     public Duration queryOffset() {
         return queryOffset;
     }

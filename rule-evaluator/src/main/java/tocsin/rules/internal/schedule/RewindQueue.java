@@ -97,6 +97,13 @@ final class RewindQueue {
         index.get(ruleKey).ifPresent(entry -> mark(entry, from));
     }
 
+    /// Marks a rule if its evaluation at this time has started.
+    void markIfStarted(String ruleKey, Instant slot) {
+        index.get(ruleKey)
+                .filter(entry -> !slot.isAfter(scheduler(entry).startedThrough()))
+                .ifPresent(entry -> mark(entry, slot));
+    }
+
     private void mark(RuleIndex.Entry start, Instant from) {
         var open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty()) {

@@ -34,6 +34,10 @@ final class RewindRound {
     private final List<Cursor> cursors = new ArrayList<>();
     private final Map<String, Instant> rules = new HashMap<>();
 
+    /// The marked rules that had nothing to repeat, each with its first affected evaluation. One
+    /// that gets there during the round may read results that are not corrected yet.
+    private final Map<String, Instant> upcoming = new HashMap<>();
+
     private final List<AlertBatch> toSend = new ArrayList<>();
 
     /// The progress of one group.
@@ -90,7 +94,9 @@ final class RewindRound {
                 }
                 if (scheduler.isReadyToRewind() && scheduler.evaluates(rule)) {
                     Instant first = first(scheduler, rule, from);
-                    if (!first.isAfter(scheduler.startedThrough())) {
+                    if (first.isAfter(scheduler.startedThrough())) {
+                        upcoming.put(rule.key(), first);
+                    } else {
                         firsts.put(queue.index().get(rule.key()).orElseThrow(), first);
                         rules.put(rule.key(), first);
                     }
@@ -120,7 +126,7 @@ final class RewindRound {
         // Timelines do not say since when an alert was kept firing, so that time is folded again.
         Duration kept =
                 rule.spec() instanceof RuleSpec.Alerting spec
-                        ? spec.keepFiringFor()
+                        ? scheduler.group().wholeIntervals(spec.keepFiringFor())
                         : Duration.ZERO;
         return scheduler
                 .slots()
@@ -155,6 +161,7 @@ final class RewindRound {
         }
         send();
         if (cursors.isEmpty()) {
+            upcoming.forEach(queue::markIfStarted);
             onEnd.run();
         } else {
             context.loop().after(context.timing().rewinding().checkInterval(), this::advance);

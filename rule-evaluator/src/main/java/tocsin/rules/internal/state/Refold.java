@@ -152,13 +152,9 @@ public final class Refold {
                 episode.endedAt().equals(Instant.MAX)
                         ? now.state().flatMap(AlertState::delayedSince)
                         : Optional.of(
-                                episode.endedAt().minus(wholeIntervals(spec.keepFiringFor())));
+                                episode.endedAt()
+                                        .minus(group.wholeIntervals(spec.keepFiringFor())));
         return new Firing(episode.activeAt(), firedAt, keptSince.filter(first::isAfter));
-    }
-
-    private Duration wholeIntervals(Duration span) {
-        return group.interval()
-                .multipliedBy(Math.ceilDiv(span.toMillis(), group.interval().toMillis()));
     }
 
     private Track track(AlertResult result) {
