@@ -47,6 +47,13 @@ class InvariantsTest {
         Seeded.forSeed(232, Trial::new, InvariantsTest::checkPunctual);
     }
 
+    /// In these cases, an irregular series has another usual interval over a longer time.
+    @ParameterizedTest
+    @ValueSource(ints = {385, 1602, 1778})
+    void aRewindSplitsNoIncidentOfAnIrregularSeries(int seed) {
+        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkPunctual);
+    }
+
     private static void checkPunctual(Trial trial) {
         trial.start("a");
         trial.run();

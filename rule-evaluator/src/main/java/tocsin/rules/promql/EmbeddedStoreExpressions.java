@@ -163,9 +163,8 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     samples.clear();
                     series.read(from, end, samples);
                     if (samples.size() > 0) {
-                        found.add(
-                                new InputSeries(
-                                        series.labels(), SeriesLag.of(samples, windowStart, end)));
+                        long lag = SeriesLag.of(samples, end - horizon, windowStart, end);
+                        found.add(new InputSeries(series.labels(), lag));
                     }
                 }
             } catch (SourceException e) {

@@ -3,7 +3,7 @@ package tocsin.rules.promql;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 
-import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /// Tells from the timestamps of a series whether samples are missing. Times are in milliseconds.
 final class SeriesLag {
@@ -13,9 +13,11 @@ final class SeriesLag {
     /// 0 if there is none; a stale marker shows that no sample is missing.
     ///
     /// @param samples at least one, and none after `at`
-    static long of(SampleBuffer samples, long windowStart, long at) {
+    /// @param recent only later samples give the usual interval. So a rewind judges the same
+    ///   samples as the first evaluation did, however many older ones it has read
+    static long of(SampleBuffer samples, long recent, long windowStart, long at) {
         int last = samples.size() - 1;
-        long interval = interval(samples);
+        long interval = interval(samples, recent);
         long age = at - samples.timestamp(last);
         // Beyond 110% of the interval, `rate()` stops extrapolating to the end of its range.
         if (!StaleMarker.is(samples.value(last)) && age > interval + interval / 10) {
@@ -30,11 +32,14 @@ final class SeriesLag {
         return 0;
     }
 
-    /// The lower median of the times between samples; 0 for a single sample.
-    private static long interval(SampleBuffer samples) {
-        long[] gaps = new long[samples.size() - 1];
-        Arrays.setAll(gaps, i -> samples.timestamp(i + 1) - samples.timestamp(i));
-        Arrays.sort(gaps);
+    /// The lower median of the times between the samples after `recent`; 0 for fewer than two.
+    private static long interval(SampleBuffer samples, long recent) {
+        long[] gaps =
+                IntStream.range(1, samples.size())
+                        .filter(i -> samples.timestamp(i - 1) > recent)
+                        .mapToLong(i -> samples.timestamp(i) - samples.timestamp(i - 1))
+                        .sorted()
+                        .toArray();
         return gaps.length == 0 ? 0 : gaps[(gaps.length - 1) / 2];
     }
 }
