@@ -89,6 +89,19 @@ class LateDataTest {
     }
 
     @Test
+    void aBacklogDoesNotWaitForAnotherSenderThatIsAlwaysLate() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 330));
+        load("{alert: High, expr: load == 1}, {alert: Idle, expr: requests == 0}");
+        passUntil(300);
+        for (int step = 0; step < 120; step++) {
+            long sampled = cluster.loop.now().minusSeconds(20).toEpochMilli();
+            cluster.push(List.of(new SampleSink.Sample(REQUESTS, sampled, 1)));
+            cluster.loop.advance(Duration.ofMillis(500));
+        }
+        assertThat(pages()).containsExactly("150-210");
+    }
+
+    @Test
     void aLagResetsNoTimerAndIsShown() {
         cluster.scrape(REQUESTS, second -> second, stall(120, 330));
         load("{alert: Busy, expr: 'rate(requests[1m]) > 0.9', for: 4m}");

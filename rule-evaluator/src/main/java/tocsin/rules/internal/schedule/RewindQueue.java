@@ -14,13 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The rules whose past evaluations are out of date, each with the first time that is. Marking a
 /// rule also marks those that read its results. Confined to the rules loop.
 final class RewindQueue {
     private final Map<String, GroupScheduler> groups;
-    private final Runnable onMarked;
+    private final Consumer<Instant> onMarked;
     private final Map<String, Instant> waiting = new LinkedHashMap<>();
     private RuleIndex index = new RuleIndex(List.of());
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
@@ -33,7 +34,7 @@ final class RewindQueue {
     private Instant oldest = Instant.MAX;
 
     /// @param groups a live view of the running groups
-    RewindQueue(Map<String, GroupScheduler> groups, Runnable onMarked) {
+    RewindQueue(Map<String, GroupScheduler> groups, Consumer<Instant> onMarked) {
         this.groups = groups;
         this.onMarked = onMarked;
     }
@@ -122,7 +123,7 @@ final class RewindQueue {
             }
         }
         if (waiting.containsKey(start.rule().key())) {
-            onMarked.run();
+            onMarked.accept(from);
         }
     }
 

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -61,6 +60,7 @@ final class Rewinder implements LateSamples {
     private final LaggedSeries lagged;
     private final Arrivals arrivals;
     private final RewindQueue queue;
+    private final BacklogWait wait;
     private final RewindMetrics metrics;
     private Optional<RewindRound> round = Optional.empty();
 
@@ -80,12 +80,9 @@ final class Rewinder implements LateSamples {
     private Instant majorityLostAt = Instant.MIN;
     private final Deadline rejoinWait;
 
-    /// On the monotonic clock: when the queue got its first and its last mark, and until when
-    /// rewinds and, after a restart, evaluations pause.
-    private OptionalLong firstMarked = OptionalLong.empty();
-
-    private long lastMarked;
+    /// On the monotonic clock: until when rewinds and, after a restart, evaluations pause.
     private long pausedUntil;
+
     private long resumesAt;
 
     /// The oldest time that a rewind has started from since the status was last renewed.
@@ -105,6 +102,7 @@ final class Rewinder implements LateSamples {
         this.settle = new Settle(loop, context.timing().settling(), maxSettle);
         this.lagged = new LaggedSeries(loop, maxSettle);
         this.arrivals = new Arrivals(loop, settle, lagged, this::checkSoon);
+        this.wait = new BacklogWait(loop, timing);
         this.queue = new RewindQueue(groups, this::onMarked);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.rejoinWait = new Deadline(loop, timing.rejoinWait());
@@ -168,7 +166,7 @@ final class Rewinder implements LateSamples {
     void noticeLateSamples() {
         arrivals.drain((origin, range) -> {
             queue.late(origin, range);
-            backlogQueued |= firstMarked.isPresent();
+            backlogQueued |= wait.isRunning();
         });
     }
 
@@ -250,11 +248,8 @@ final class Rewinder implements LateSamples {
         inMajority = now;
     }
 
-    private void onMarked() {
-        lastMarked = loop.monotonicNanos();
-        if (firstMarked.isEmpty()) {
-            firstMarked = OptionalLong.of(lastMarked);
-        }
+    private void onMarked(Instant from) {
+        wait.marked(from);
         checkSoon();
     }
 
@@ -296,31 +291,22 @@ final class Rewinder implements LateSamples {
     /// Whether the backlog has arrived and all groups can take part, or waiting has taken as long
     /// as the samples were late.
     private boolean isDue() {
-        long now = loop.monotonicNanos();
-        if (firstMarked.isEmpty() || (now - pausedUntil < 0 && !takeoverQueued)) {
+        if (!wait.isRunning() || (loop.monotonicNanos() - pausedUntil < 0 && !takeoverQueued)) {
             return false;
         }
-        Duration waited = Duration.ofNanos(now - firstMarked.getAsLong());
-        Duration lateBy = Duration.between(queue.oldest(), loop.now()).minus(waited);
-        Duration patience =
-                Collections.min(
-                        List.of(
-                                timing.maxWait(),
-                                Collections.max(List.of(timing.minWait(), lateBy))));
-        return waited.compareTo(patience) >= 0
-                || (now - lastMarked >= timing.quiet().toNanos()
-                        && queue.groups().noneMatch(GroupScheduler::isResuming));
+        return wait.hasTimedOut(queue.oldest())
+                || (wait.hasArrived() && queue.groups().noneMatch(GroupScheduler::isResuming));
     }
 
     private void startRound() {
         long start = loop.monotonicNanos();
         Duration covered = Duration.between(queue.oldest(), loop.now());
         boolean backlog = backlogQueued;
-        firstMarked = OptionalLong.empty();
+        wait.end();
         var planned = new RewindRound(context, queue, metrics, () -> onRoundEnd(start, covered));
         boolean hasWork = planned.plan(this);
-        backlogQueued &= firstMarked.isPresent();
-        takeoverQueued &= firstMarked.isPresent();
+        backlogQueued &= wait.isRunning();
+        takeoverQueued &= wait.isRunning();
         if (hasWork) {
             round = Optional.of(planned);
             backlogInRound = backlog;

@@ -95,8 +95,8 @@ public record RuleTiming(
     ///   within this time of a backlog's arrival can lose its rewind
     /// @param quiet a backlog has arrived when no late sample has come for this long. Raising it
     ///   delays its pages; lowering it evaluates more partial backlogs
-    /// @param minWait while late samples keep coming, a rewind waits as long as they were late, but
-    ///   at least this. Lowering it costs CPU for a sender that always lags
+    /// @param minWait while late samples keep coming, a rewind waits as long as those within this
+    ///   time were late, but at least this. Lowering it costs CPU for a sender that always lags
     /// @param maxWait and at most this. Raising it delays the pages of a sender that always lags
     /// @param maxPause the pause after a rewind is a quarter of the time that it covered, up to
     ///   this. Lowering it costs CPU; raising it delays the next backlog
