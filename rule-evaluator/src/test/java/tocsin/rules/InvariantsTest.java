@@ -94,6 +94,13 @@ class InvariantsTest {
         Seeded.forSeed(214, Trial::new, InvariantsTest::checkCrashes);
     }
 
+    /// In these cases, a backlog shows that an alert returned just before its hold ended.
+    @ParameterizedTest
+    @ValueSource(ints = {176, 459})
+    void aReturnContinuesNoIncidentThatWasResolved(int seed) {
+        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkCrashes);
+    }
+
     private static void checkCrashes(Trial trial) {
         trial.lag();
         List.of("a", "b", "c").subList(0, trial.random.nextBoolean() ? 1 : 3).forEach(trial::start);

@@ -80,7 +80,8 @@ public record AlertFold(Optional<AlertState> state, Optional<Hold> hold) {
                 : NONE;
     }
 
-    private static boolean isContinued(Firing firing) {
+    /// Whether an alert has returned to an incident that was held.
+    static boolean isContinued(Firing firing) {
         return firing.firedAt().isBefore(firing.activeAt());
     }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 /// twice. A found incident without one was missed, and is sent with its original times. An open
 /// incident without one was wrong, and is resolved.
 final class Reconciliation {
+    private final Refold refold;
     private final Instant first;
     private final Instant last;
     private final Instant unconfirmedSince;
@@ -56,6 +57,7 @@ final class Reconciliation {
             AlertTimeline timeline,
             Instant unconfirmedSince,
             Instant now) {
+        this.refold = refold;
         this.first = refold.first();
         this.last = refold.last();
         this.unconfirmedSince = unconfirmedSince;
@@ -161,7 +163,9 @@ final class Reconciliation {
     /// A rewind neither starts the tolerance again, nor reopens an incident whose hold has ended.
     private AlertFold ongoing(AlertFold found) {
         if (found.hold().isEmpty()) {
-            return found;
+            return found.state().orElse(null) instanceof Firing firing && continuesResolved(firing)
+                    ? refold.onItsOwn(firing)
+                    : found;
         }
         Instant since = found.hold().get().since();
         Optional<Span> incident = found.firedAt().map(firedAt -> new Span(firedAt, since));
@@ -176,6 +180,14 @@ final class Reconciliation {
                         .map(hold -> Collections.max(List.of(hold.began(), since)))
                         .orElse(incident.isPresent() ? last : since);
         return new AlertFold(found.state(), Optional.of(new Hold(since, began, Optional.empty())));
+    }
+
+    /// Whether an alert has returned to an incident of whose end the receivers have heard.
+    private boolean continuesResolved(Firing firing) {
+        var before = new Span(firing.firedAt(), firing.activeAt());
+        return AlertFold.isContinued(firing)
+                && open.filter(before::overlaps).isEmpty()
+                && unclaimed.stream().anyMatch(before::overlaps);
     }
 
     /// @param resumes whether it ends a hold, during which a peer may have resolved the alert

@@ -227,6 +227,16 @@ public final class Refold {
                 .isAfter(at);
     }
 
+    /// The state of an alert that has returned to a held incident, had it not continued that.
+    AlertFold onItsOwn(Firing continued) {
+        Instant activeAt = continued.activeAt();
+        Instant firedAt = activeAt.plus(group.wholeIntervals(spec.holdFor()));
+        return AlertFold.of(
+                firedAt.isAfter(last)
+                        ? new Pending(activeAt)
+                        : new Firing(activeAt, firedAt, continued.keptSince()));
+    }
+
     /// The number of alerts and ended incidents that it keeps in memory.
     public long size() {
         return tracks.values().stream().mapToLong(track -> 1L + track.resolved.size()).sum();
