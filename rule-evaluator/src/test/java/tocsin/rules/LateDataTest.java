@@ -102,6 +102,20 @@ class LateDataTest {
     }
 
     @Test
+    void anInterruptedRewindStartsAgainSoon() {
+        cluster.pace = () -> Duration.ofMillis(200);
+        cluster.scrape(LOAD, high(270, 300), stall(120, 330));
+        load("{record: 'host:load', expr: load}");
+        passUntil(332);
+        member.load("rules.yml", file.replace("name: g,", "name: g, limit: 9,"));
+        Map<Long, Double> recorded =
+                cluster.store("a").contents().get(Labels.of("__name__", "host:load", "host", "a"));
+        assertThat(recorded).doesNotContainValue(1.0);
+        passUntil(345);
+        assertThat(recorded).containsValue(1.0);
+    }
+
+    @Test
     void aLagResetsNoTimerAndIsShown() {
         cluster.scrape(REQUESTS, second -> second, stall(120, 330));
         load("{alert: Busy, expr: 'rate(requests[1m]) > 0.9', for: 4m}");

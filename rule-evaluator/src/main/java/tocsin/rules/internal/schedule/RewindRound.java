@@ -39,6 +39,7 @@ final class RewindRound {
     private final Map<String, Instant> upcoming = new HashMap<>();
 
     private final List<AlertBatch> toSend = new ArrayList<>();
+    private boolean interrupted;
 
     /// The progress of one group.
     private static final class Cursor {
@@ -137,6 +138,11 @@ final class RewindRound {
         return rules.containsKey(ruleKey);
     }
 
+    /// Whether it has left a group that it had begun to a later rewind.
+    boolean wasInterrupted() {
+        return interrupted;
+    }
+
     /// The oldest time that an unfinished rule started from, or [Instant#MAX].
     Instant oldest() {
         return cursors.stream()
@@ -222,6 +228,7 @@ final class RewindRound {
 
     /// Leaves the rules to a later rewind, after a reload or a change of owner.
     private void abandon(Cursor cursor) {
+        interrupted = true;
         cursor.rules.forEach(key -> queue.mark(key, Objects.requireNonNull(rules.get(key))));
         remove(cursor);
     }

@@ -315,14 +315,16 @@ final class Rewinder implements LateSamples {
         }
     }
 
-    /// The pause is at least as long as the rewind took, so rewinds use at most half a core.
+    /// The pause is at least as long as the rewind took, so rewinds use at most half a core. After
+    /// an interruption it is no longer than that, because the backlog is still waiting.
     private void onRoundEnd(long start, Duration covered) {
+        boolean interrupted = round.orElseThrow().wasInterrupted();
         round = Optional.empty();
         backlogInRound = false;
         long now = loop.monotonicNanos();
         Duration pause =
                 Collections.min(List.of(covered.dividedBy(PAUSE_DIVISOR), timing.maxPause()));
-        pausedUntil = now + Math.max(now - start, pause.toNanos());
+        pausedUntil = now + Math.max(now - start, interrupted ? 0 : pause.toNanos());
         metrics.rewound(Duration.ofNanos(now - start));
         checkSoon();
     }
