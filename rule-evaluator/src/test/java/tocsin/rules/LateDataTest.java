@@ -102,6 +102,15 @@ class LateDataTest {
     }
 
     @Test
+    void aSmallBacklogDoesNotWaitForThePauseAfterALargeOne() {
+        cluster.scrape(REQUESTS, _ -> 1, stall(120, 330));
+        cluster.scrape(LOAD, high(315, 330), stall(315, 335));
+        load("{alert: High, expr: load == 1}, {alert: Idle, expr: requests == 0}");
+        passUntil(342);
+        assertThat(pages()).containsExactly("315-330");
+    }
+
+    @Test
     void anInterruptedRewindStartsAgainSoon() {
         cluster.pace = () -> Duration.ofMillis(200);
         cluster.scrape(LOAD, high(270, 300), stall(120, 330));

@@ -80,10 +80,15 @@ final class Rewinder implements LateSamples {
     private Instant majorityLostAt = Instant.MIN;
     private final Deadline rejoinWait;
 
-    /// On the monotonic clock: until when rewinds and, after a restart, evaluations pause.
-    private long pausedUntil;
-
+    /// On the monotonic clock: until when evaluations pause after a restart, and when the last
+    /// round ended.
     private long resumesAt;
+
+    private long roundEndedAt;
+    private Duration roundTook = Duration.ZERO;
+
+    /// The time that the last round covered; zero if it was interrupted.
+    private Duration roundCovered = Duration.ZERO;
 
     /// The oldest time that a rewind has started from since the status was last renewed.
     private Instant recentlyRewound = Instant.MAX;
@@ -106,8 +111,8 @@ final class Rewinder implements LateSamples {
         this.queue = new RewindQueue(groups, this::onMarked);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.rejoinWait = new Deadline(loop, timing.rejoinWait());
-        this.pausedUntil = loop.monotonicNanos();
-        this.resumesAt = pausedUntil;
+        this.resumesAt = loop.monotonicNanos();
+        this.roundEndedAt = resumesAt;
         cluster.watch(() -> loop.surely(this::onMembersChanged));
     }
 
@@ -291,11 +296,21 @@ final class Rewinder implements LateSamples {
     /// Whether the backlog has arrived and all groups can take part, or waiting has taken as long
     /// as the samples were late.
     private boolean isDue() {
-        if (!wait.isRunning() || (loop.monotonicNanos() - pausedUntil < 0 && !takeoverQueued)) {
+        if (!wait.isRunning() || (isPausing() && !takeoverQueued)) {
             return false;
         }
         return wait.hasTimedOut(queue.oldest())
                 || (wait.hasArrived() && queue.groups().noneMatch(GroupScheduler::isResuming));
+    }
+
+    /// The pause is at least as long as the last round took, so rewinds use at most half a core. It
+    /// is longer only between two rounds that both cover a long time.
+    private boolean isPausing() {
+        Duration next = Duration.between(queue.oldest(), loop.now());
+        Duration share = Collections.min(List.of(roundCovered, next)).dividedBy(PAUSE_DIVISOR);
+        Duration pause = Collections.min(List.of(share, timing.maxPause()));
+        return loop.monotonicNanos() - roundEndedAt
+                < Collections.max(List.of(roundTook, pause)).toNanos();
     }
 
     private void startRound() {
@@ -315,17 +330,13 @@ final class Rewinder implements LateSamples {
         }
     }
 
-    /// The pause is at least as long as the rewind took, so rewinds use at most half a core. After
-    /// an interruption it is no longer than that, because the backlog is still waiting.
     private void onRoundEnd(long start, Duration covered) {
-        boolean interrupted = round.orElseThrow().wasInterrupted();
+        roundCovered = round.orElseThrow().wasInterrupted() ? Duration.ZERO : covered;
         round = Optional.empty();
         backlogInRound = false;
-        long now = loop.monotonicNanos();
-        Duration pause =
-                Collections.min(List.of(covered.dividedBy(PAUSE_DIVISOR), timing.maxPause()));
-        pausedUntil = now + Math.max(now - start, interrupted ? 0 : pause.toNanos());
-        metrics.rewound(Duration.ofNanos(now - start));
+        roundEndedAt = loop.monotonicNanos();
+        roundTook = Duration.ofNanos(roundEndedAt - start);
+        metrics.rewound(roundTook);
         checkSoon();
     }
 

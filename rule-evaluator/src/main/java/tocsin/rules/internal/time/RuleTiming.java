@@ -98,8 +98,8 @@ public record RuleTiming(
     /// @param minWait while late samples keep coming, a rewind waits as long as those within this
     ///   time were late, but at least this. Lowering it costs CPU for a sender that always lags
     /// @param maxWait and at most this. Raising it delays the pages of a sender that always lags
-    /// @param maxPause the pause after a rewind is a quarter of the time that it covered, up to
-    ///   this. Lowering it costs CPU; raising it delays the next backlog
+    /// @param maxPause the pause between two rewinds is a quarter of the time that the shorter one
+    ///   covers, up to this. Lowering it costs CPU; raising it delays the next backlog
     /// @param rejoinWait how long a member that has regained the majority expects its peers'
     ///   samples to take. Raising it delays resolutions; lowering it judges alerts on old samples
     /// @param budget after this long, a rewind skips to the present. Raising it delays later
