@@ -341,6 +341,20 @@ class LateDataTest {
         assertThat(pages()).containsExactly("150-210");
     }
 
+    /// The pipeline would otherwise see it for a few seconds, which may lie between two flushes.
+    @ParameterizedTest
+    @CsvSource({"345, true", "600, false"})
+    void anIncidentThatEndsJustAfterItsBacklogIsSentWhole(int end, boolean whole) {
+        cluster.scrape(LOAD, high(150, end), stall(120, 330));
+        load("{alert: High, expr: load == 1}");
+        passUntil(end - 1);
+        assertThat(pages()).containsExactly("150-");
+        cluster.sent.clear();
+        passUntil(end + 15);
+        assertThat(pages()).containsExactly("150-" + end);
+        assertThat(cluster.sent).hasSize(whole ? 2 : 1);
+    }
+
     /// The owner's state outlives it, but the alert that it has just sent may not. A peer sees the
     /// end in a current evaluation, and a restarted member in a rewind.
     @ParameterizedTest

@@ -3,6 +3,7 @@ package tocsin.rules.internal.replicated;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleGroupView.LateAlert;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,15 @@ public record AlertTimeline(
                                 !(known instanceof AlertState.Resolved)
                                         && known.activeAt().isBefore(held.since()))
                         .isPresent());
+    }
+
+    /// Whether a rewind has sent an incident so late that the pipeline has had it for less than
+    /// half of its length. That time may lie between two flushes of its group.
+    public boolean wasSentLate(Span incident, Instant now) {
+        Duration half = Duration.between(incident.start(), incident.end()).dividedBy(2);
+        return correction
+                .filter(found -> !found.withdrawn() && found.at().isAfter(now.minus(half)))
+                .isPresent();
     }
 
     /// The timeline after one more evaluation, which may repeat an earlier one.

@@ -341,13 +341,17 @@ public final class AlertingRules {
 
     /// Sends the end of an incident at once, before a later evaluation can start another. One that
     /// lies wholly within missed evaluations is left to a rewind, where there is one, because its
-    /// samples may still be arriving. One that the previous owner may have lost is sent as missed,
-    /// and the pipeline notifies its start only if that has not happened.
-    private static RuleAlert sendResolved(
-            Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
+    /// samples may still be arriving. One that the previous owner may have lost, or that a rewind
+    /// has only just found, is sent as missed. The pipeline then notifies its start only if that
+    /// has not happened.
+    private RuleAlert sendResolved(Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
         var resolved = (AlertState.Resolved) alert.state().orElseThrow();
         boolean sent = alert.lastSentAt().isPresent();
-        if (sent && !resolved.firedAt().isAfter(evaluation.rule().unconfirmedSince())) {
+        AlertTimeline past = timelines.get(evaluation.rule().key(), alert.labels().fingerprint());
+        if (sent
+                && !resolved.firedAt().isAfter(evaluation.rule().unconfirmedSince())
+                && !past.wasSentLate(
+                        new Span(resolved.firedAt(), resolved.resolvedAt()), states.now())) {
             batch.add(alert, evaluation.slot());
         } else if (!sent && evaluation.rule().readsPushedSamples()) {
             evaluation.late().rewind(evaluation.rule(), resolved.firedAt());

@@ -133,7 +133,7 @@ final class Reconciliation {
             return;
         }
         if (open.filter(span::overlaps).isPresent()) {
-            if (open.get().start().isAfter(unconfirmedSince)) {
+            if (open.get().start().isAfter(unconfirmedSince) || timeline.wasSentLate(span, now)) {
                 batch.addMissed(incident, nextUpdate());
             } else {
                 batch.addEnded(incident, nextUpdate());
