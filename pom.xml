@@ -28,6 +28,7 @@
     <module>config</module>
     <module>app/replay</module>
     <module>app/services</module>
+    <module>app/member</module>
     <module>app/http-api</module>
     <module>app/web-ui</module>
     <module>app/cli</module>
@@ -122,6 +123,7 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>

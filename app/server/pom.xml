@@ -21,6 +21,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>jepsen</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Checks the dependencies between modules and packages, and that time and randomness are injected.
@@ -68,6 +69,23 @@ class ArchitectureTest {
                     "java.lang.Math", Set.of("random"),
                     "java.util.concurrent.ThreadLocalRandom", Set.of("current"));
 
+    private static final Map<String, Set<String>> REAL_WORLD =
+            Map.of(
+                    "java.lang.Thread",
+                            Set.of("<init>", "ofPlatform", "ofVirtual", "startVirtualThread"),
+                    "java.time.InstantSource", Set.of("system"),
+                    "tocsin.loop.BlockingScheduler", Set.of("onPlatformThreads"));
+
+    private static final Pattern REAL_TYPES =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "java\\.net\\..*(Socket|InetAddress).*",
+                            "java\\.nio\\.channels\\..*Socket.*",
+                            "java\\.util\\.concurrent\\.(Executors|.*ThreadPoolExecutor|ForkJoinPool)",
+                            "java\\.(util\\.Random|security\\.SecureRandom|lang\\.Runtime)",
+                            "tocsin\\.(loop\\.LoopThread|durable\\.DiskThread|http\\..*|mesh\\.atomix\\..*)"));
+
     @Test
     void timeIsInjected() {
         var found = new TreeSet<String>();
@@ -99,6 +117,37 @@ class ArchitectureTest {
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    /// The simulation can run a member only if all of these come from its environment.
+    @Test
+    void theMemberHasNoThreadsSocketsClockOrRandomnessOfItsOwn() {
+        var found = new TreeSet<String>();
+        int checked = 0;
+        for (JavaClass type : CLASSES) {
+            if (!moduleOf(type).equals("member")) {
+                continue;
+            }
+            checked++;
+            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
+                if (is(access, CLOCK)
+                        || is(access, RANDOMNESS)
+                        || is(access, REAL_WORLD)
+                        || REAL_TYPES.matcher(access.getTargetOwner().getName()).matches()
+                        || access.getTarget()
+                                .getFullName()
+                                .contains("java.util.concurrent.TimeUnit")) {
+                    found.add(access.getDescription());
+                }
+            }
+        }
+        assertThat(found).isEmpty();
+        assertThat(checked).isGreaterThan(30);
+    }
+
+    private static String moduleOf(JavaClass type) {
+        String location = type.getSource().orElseThrow().getUri().toString();
+        return location.replaceFirst(".*/([^/]+)/target/.*", "$1");
     }
 
     @Test
@@ -140,9 +189,7 @@ class ArchitectureTest {
     void theTableListsEveryPackageUnderItsModule() throws IOException {
         var actual = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
-            String location = type.getSource().orElseThrow().getUri().toString();
-            String module = location.replaceFirst(".*/([^/]+)/target/.*", "$1");
-            actual.add(module + " " + type.getPackageName());
+            actual.add(moduleOf(type) + " " + type.getPackageName());
         }
         assertThat(AllowedDependencies.read().moduleOfPackage().entrySet())
                 .map(row -> row.getValue() + " " + row.getKey())

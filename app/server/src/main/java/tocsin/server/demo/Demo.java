@@ -6,10 +6,10 @@ import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.Signals;
-import tocsin.server.lifecycle.StartException;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.server.log.Logging;
+import tocsin.server.member.environment.StartException;
 import tocsin.server.wiring.Assembly;
 
 import java.io.IOException;

@@ -5,6 +5,7 @@ import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryUse;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
+import tocsin.server.member.environment.MemberSettings;
 import tocsin.storage.ha.HaSettings;
 
 import java.net.URI;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /// The validated flags.
 ///
@@ -38,7 +38,7 @@ public record Options(
         Web web,
         Cluster cluster,
         Alerts alerts,
-        Query query,
+        MemberSettings.Query query,
         Memory memory,
         Alertmanagers.Limits alertmanagers,
         Shadow shadow,
@@ -150,23 +150,6 @@ public record Options(
             int maxSilences,
             int maxSilenceBytes,
             boolean logSilences) {}
-
-    /// Query settings.
-    ///
-    /// @param features all values of `--enable-feature`
-    public record Query(
-            Duration lookback,
-            Duration timeout,
-            int maxConcurrency,
-            int maxWaiting,
-            long maxSeries,
-            long maxSamples,
-            Set<String> features) {
-        /// Copies the names.
-        public Query {
-            features = Set.copyOf(features);
-        }
-    }
 
     /// Logging settings.
     public record Log(LogLevel level, LogFormat format) {}

@@ -6,6 +6,7 @@ import picocli.CommandLine.Option;
 
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
+import tocsin.server.member.environment.MemberSettings;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,7 +177,7 @@ public class ServerFlags {
                 texts);
     }
 
-    private Options.Query query() {
+    private MemberSettings.Query query() {
         positive("query.lookback-delta", lookback);
         positive("query.timeout", queryTimeout);
         if (maxQueries < 1 || maxSamples < 1 || maxSeries < 1) {
@@ -187,7 +188,7 @@ public class ServerFlags {
         if (maxWaiting < 0) {
             throw new IllegalArgumentException("--query.max-waiting must not be negative");
         }
-        return new Options.Query(
+        return new MemberSettings.Query(
                 lookback,
                 queryTimeout,
                 maxQueries,

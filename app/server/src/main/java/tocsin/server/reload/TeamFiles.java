@@ -6,7 +6,6 @@ import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamDocument.Kind;
-import tocsin.server.teams.TeamSource;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -20,14 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The rule files and route files that `tocsin.yml` gives to teams.
-final class TeamFiles implements TeamSource {
-    private final Path lastValid;
-    private volatile List<TeamDocument> documents = List.of();
+/// Reads the rule files and route files that `tocsin.yml` gives to teams.
+final class TeamFiles {
 
-    TeamFiles(Path lastValid) {
-        this.lastValid = lastValid;
-    }
+    private TeamFiles() {}
 
     static Stream<String> patterns(Scopes scopes) {
         return new TreeMap<>(scopes.teams())
@@ -96,19 +91,5 @@ final class TeamFiles implements TeamSource {
                     Map.of(),
                     id + " cannot be read: " + e);
         }
-    }
-
-    void use(List<TeamDocument> read) {
-        documents = List.copyOf(read);
-    }
-
-    @Override
-    public List<TeamDocument> documents() {
-        return documents;
-    }
-
-    @Override
-    public Optional<Path> lastValidFolder() {
-        return Optional.of(lastValid);
     }
 }

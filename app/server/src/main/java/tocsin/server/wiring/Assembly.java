@@ -1,100 +1,64 @@
 package tocsin.server.wiring;
 
 import com.codahale.metrics.health.HealthCheckRegistry;
-import com.google.common.base.Throwables;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import tocsin.config.TocsinFile;
-import tocsin.http.Destinations;
+import tocsin.config.Scopes;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
-import tocsin.server.api.alertmanager.AlertBounds;
-import tocsin.server.api.prometheus.OtlpWrite;
-import tocsin.server.api.prometheus.ProcessView;
+import tocsin.server.adapters.ConsolePart;
+import tocsin.server.adapters.ShadowedRules;
+import tocsin.server.environment.AlertmanagersPart;
+import tocsin.server.environment.DataDirectory;
+import tocsin.server.environment.Networks;
+import tocsin.server.environment.ProcessEnvironment;
+import tocsin.server.environment.ProcessOutputs;
+import tocsin.server.environment.Telemetry;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
-import tocsin.server.http.ClientWatch;
+import tocsin.server.flags.SettingsFromFlags;
 import tocsin.server.http.ControlPages;
 import tocsin.server.http.DurabilityCheck;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.WebSecurity;
-import tocsin.server.http.security.LiveWebConfig;
-import tocsin.server.http.security.ProbeServer;
-import tocsin.server.http.security.SecurityEnvironment;
 import tocsin.server.kubernetes.DirectoryWatch;
 import tocsin.server.lifecycle.Lifecycle;
-import tocsin.server.lifecycle.StartException;
-import tocsin.server.metrics.GaugeReading;
+import tocsin.server.member.Member;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.rules.RoutedStorages.Served;
 import tocsin.server.metrics.LoopMetrics;
 import tocsin.server.metrics.ProcessMetrics;
-import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.SelfScrape;
-import tocsin.server.reload.ConfigPart;
+import tocsin.server.metrics.SelfScraping;
+import tocsin.server.metrics.TeamMetrics;
+import tocsin.server.reload.ConfigReader;
+import tocsin.server.reload.LoadRecorder;
+import tocsin.server.reload.Reloader;
+import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
+import tocsin.server.storages.StoragesPart;
 import tocsin.version.Version;
 
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.UnknownHostException;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Map;
 
-/// Starts a member's components in order, and connects them.
+/// Opens a member in the real environment, and connects it to its files and its HTTP routes.
 public final class Assembly {
-    private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
-
-    private final SelfScraping scraping;
-    private final ConfigPart config;
-    private final StoragesPart storages;
-    private final PipelinePart pipeline;
-    private final SilencesPart silences;
-    private final RulesPart rules;
-    private final ShadowRulesPart shadowRules;
-    private final AlertmanagersPart alertmanagers;
+    private final Reloader reloader;
     private final HttpServer http;
-    private final LoadRecorder loads;
 
-    /// Serializes reloads and the end of start-up.
-    private final ReentrantLock loading = new ReentrantLock();
-
-    private boolean hasBegun;
-
-    private Assembly(
-            SelfScraping scraping,
-            ConfigPart config,
-            StoragesPart storages,
-            PipelinePart pipeline,
-            SilencesPart silences,
-            RulesPart rules,
-            ShadowRulesPart shadowRules,
-            AlertmanagersPart alertmanagers,
-            HttpServer http) {
-        this.scraping = scraping;
-        this.alertmanagers = alertmanagers;
-        this.storages = storages;
-        this.config = config;
-        this.pipeline = pipeline;
-        this.silences = silences;
-        this.rules = rules;
-        this.shadowRules = shadowRules;
+    private Assembly(Reloader reloader, HttpServer http) {
+        this.reloader = reloader;
         this.http = http;
-        this.loads = new LoadRecorder(config, pipeline.history());
     }
 
     /// Opens a member; its components are registered with `lifecycle`, even if this fails.
@@ -102,391 +66,101 @@ public final class Assembly {
             throws StartException, InterruptedException {
         var registry = new PrometheusRegistry();
         var process = new ProcessMetrics(registry, Version.TOCSIN, Version.ALERTMANAGER);
-        Network network = lifecycle.opened("network", new Network(networkRules()));
-        WebSecurity security = security(options, network, registry);
-        String external = externalUrl(options, security.tls().isPresent());
+        Network network = lifecycle.opened("network", Networks.forReceivers());
+        WebSecurity security = WebSetup.security(options, network, registry);
+        String external = WebSetup.externalUrl(options, security.tls().isPresent());
+        var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
+        MemberSettings settings = SettingsFromFlags.of(options, external, budget);
+
         // Locked and checked first, because loading rule files can write to the data directory.
-        DataDirectory home = lifecycle.opened("home", DataDirectory.open(options.storage().path()));
-        var config = new ConfigPart(options, external, network, process);
-        TocsinFile.Read own = config.accept(config.read()).own();
+        DataDirectory home = lifecycle.opened("home", DataDirectory.open(settings.directory()));
+        var reader = new ConfigReader(options, external, network, process);
+        Configuration first = reader.readFirst();
+        reader.accepted(first);
+        Scopes implied =
+                options.web().configApi() ? Scopes.implied(Scopes.DEFAULT.label()) : Scopes.DEFAULT;
+        var config = new ActiveConfiguration(first, implied, settings, InstantSource.system());
         security.watchScopes(config::rolesHaveScopes);
         lifecycle.opened("kubernetes", DirectoryWatch.open(options.kubernetes(), config.teams()));
-        var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
-        StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
-        MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
-        var ingestion = new SampleIngestion(options, store, mesh, lifecycle, registry);
-        Optional<OtlpWrite> otlp = ingestion.openOtlp(options, config::own, store, mesh, registry);
-        var storages =
-                StoragesPart.open(
-                        options, config::own, external, store, ingestion, lifecycle, registry);
 
-        var stored =
-                StoredConfigsPart.open(
-                        options.web().configApi(), mesh, config.teams(), lifecycle, registry);
-
-        // The pipeline must recover with the routes of all teams, or their groups would be lost.
-        ConfigPart.Loaded first = config.updateTeams();
+        // What the member sends to is opened before it, so that it is closed after it.
         var telemetry =
                 lifecycle.opened(
-                        "telemetry",
-                        new Telemetry(
-                                options, first.routing(), Assembly::hostName, network, registry));
-        PipelinePart pipeline =
-                PipelinePart.create(
-                        options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
-        ingestion.rejections().recordIn(pipeline.history().disk()::add);
-        var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
-        elsewhere.recordIn(pipeline.history().rejectedAlerts());
-        var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
-        var alerts = new RuleAlertSink(pipeline, elsewhere);
-        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
-        RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
-        var shadowed = new ShadowedRules(rules, storages, config);
-        var shadowRules = ShadowRulesPart.open(mesh, shadowed, own, budget, lifecycle, registry);
-        var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);
-        memory.start(store.store(), registry);
-        ConsolePart console = ConsolePart.open(mesh, pipeline.modes(), lifecycle);
+                        "telemetry", new Telemetry(options, first.routing(), network, registry));
+        var alertmanagers = AlertmanagersPart.open(options, first.own(), lifecycle, registry);
+        Lifecycle ofStorages = lifecycle.opened("storages", new Lifecycle());
+        var outputs =
+                new ProcessOutputs(telemetry, alertmanagers, process, options.shadow(), lifecycle);
+        var environment =
+                new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
+        Member member = Member.open(settings, environment, config);
+
+        alertmanagers.recordIn(member.pipeline().rejectedAlerts());
+        var storages = new StoragesPart(member, settings, budget, ofStorages, registry);
+        Map<String, Served> served = storages.use(first.own().storages());
+        var shadowed = new ShadowedRules(member.rules(), storages, config);
+        var shadowRules =
+                ShadowRulesPart.open(
+                        member.mesh(), shadowed, first.own(), budget, lifecycle, registry);
+        ConsolePart console = ConsolePart.open(member.mesh(), member.pipeline().modes(), lifecycle);
+        registry.register(new TeamMetrics(member.teams()));
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
-        Replays replays = lifecycle.opened("replays", new Replays());
-        var reloading = new Reloading();
-        HttpRoutes.Settings settings =
-                routeSettings(options, config, otlp, registry, watch(lifecycle));
+
+        var scraping = new SelfScraping(member.store());
+        var reloader =
+                new Reloader(
+                        reader,
+                        member,
+                        new Reloader.Followers(storages, alertmanagers, shadowRules, scraping),
+                        new LoadRecorder(
+                                reader,
+                                config,
+                                environment.history().disk(),
+                                member.mesh().self()));
         var routes =
                 new HttpRoutes(
+                        options,
                         registry,
-                        config,
-                        store,
-                        ingestion,
+                        budget,
+                        member,
+                        reader,
+                        environment.history(),
+                        telemetry,
                         storages,
-                        mesh,
-                        pipeline,
-                        silences,
-                        rules,
                         shadowRules,
-                        elsewhere,
-                        replays,
+                        alertmanagers,
+                        lifecycle.opened("replays", new Replays()),
                         console,
-                        memory,
-                        TeamsPart.open(config, store.store(), pipeline, rules, registry),
-                        stored,
-                        settings);
+                        WebSetup.watch(lifecycle),
+                        Instant.now());
         var readiness = new HealthCheckRegistry();
-        readiness.register("durability", new DurabilityCheck(mesh::trouble));
-        List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
-        String prefix = settings(options.web()).prefix();
-        pages.add(new RequestMetrics(prefix, registry));
-        pages.add(new RefusedRequests(prefix, pipeline.history().rejectedAlerts()));
-        pages.add(telemetry.requestHandler());
-        stored.mount(prefix).ifPresent(pages::add);
-        HttpServer http =
-                lifecycle.opened(
-                        "http",
-                        listen(
-                                settings(options.web()).withMemory(budget),
-                                security,
-                                pages,
-                                registry));
+        readiness.register("durability", new DurabilityCheck(member.mesh()::diskError));
+        HttpSettings web = WebSetup.settings(options.web()).withMemory(budget);
+        List<Object> pages =
+                routes.pages(external, web.prefix(), new ControlPages(reloader, readiness));
+        HttpServer http = lifecycle.opened("http", WebSetup.listen(web, security, pages, registry));
         if (options.web().probeListen().isPresent()) {
-            lifecycle.opened("probes", probes(options.web().probeListen().get(), readiness));
+            lifecycle.opened(
+                    "probes", WebSetup.probes(options.web().probeListen().get(), readiness));
         }
-        SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
-        var assembly =
-                new Assembly(
-                        scraping,
-                        config,
-                        storages,
-                        pipeline,
-                        silences,
-                        rules,
-                        shadowRules,
-                        elsewhere,
-                        http);
-        assembly.loads.started();
-        reloading.of = assembly;
-        config.teams()
-                .onChange(
-                        lifecycle.opened("teams", new TeamUpdates(assembly::updateTeams))
-                                ::schedule);
-        assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
-        http.addresses().forEach(address -> announce(address, security));
-        return assembly;
-    }
 
-    private void beginOnceSettled(
-            Options options, MeshPart mesh, SampleIngestion ingestion, Lifecycle lifecycle) {
-        var stopped = new AtomicBoolean();
-        lifecycle.opened("settling", () -> stopped.set(true));
-        mesh.whenSettled(
-                () -> {
-                    ingestion.membershipSettled();
-                    begin(options);
-                },
-                stopped::get);
-    }
-
-    private static List<Object> pages(HttpRoutes routes, String external, ControlPages control) {
-        List<Object> pages = new ArrayList<>(routes.pages(external));
-        pages.add(control);
-        return pages;
-    }
-
-    private static HttpRoutes.Settings routeSettings(
-            Options options,
-            ConfigPart config,
-            Optional<OtlpWrite> otlp,
-            PrometheusRegistry registry,
-            ClientWatch clients) {
-        var process =
-                new ProcessView(
-                        Version.PROMETHEUS,
-                        Instant.now(),
-                        options.flags(),
-                        config::ruleEngineYaml,
-                        options.storage().samples().retention(),
-                        new GaugeReading(registry)::value);
-        return new HttpRoutes.Settings(
-                options.web().adminApi(),
-                options.matchers(),
-                bounds(options.alerts().size()),
-                process,
-                otlp,
-                options.query(),
-                clients);
-    }
-
-    private static AlertBounds bounds(Options.AlertSize size) {
-        return new AlertBounds(
-                size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes());
-    }
-
-    private static ClientWatch watch(Lifecycle lifecycle) throws StartException {
-        try {
-            return lifecycle.opened("clients", ClientWatch.open());
-        } catch (IOException e) {
-            throw new StartException("connections cannot be watched: " + e.getMessage());
-        }
-    }
-
-    /// Starts evaluation and delivery, once the peers' state has arrived.
-    private void begin(Options options) {
-        loading.lock();
-        try {
-            updateTeams();
-            silences.start();
-            pipeline.open(options);
-            hasBegun = true;
-            config.current().ifPresent(rules::use);
-            shadowRules.rulesLoaded();
-        } finally {
-            loading.unlock();
-        }
-    }
-
-    /// Some receivers check for Alertmanager's user agent.
-    private static Network.Rules networkRules() {
-        return new Network.Rules(
-                Destinations.DEFAULT,
-                Network.Limits.DEFAULT,
-                "Alertmanager/" + Version.ALERTMANAGER,
-                System.getenv(),
-                InstantSource.system());
-    }
-
-    private static SelfScraping scraping(
-            StorePart store, PrometheusRegistry registry, HttpServer http, Duration interval) {
-        int port = http.addresses().getFirst().getPort();
-        String instance = new HostPort(hostName(), port).toString();
-        SelfScraping scraping = store.scraping(new SelfScrape(registry, "tocsin", instance));
-        scraping.every(interval);
-        return scraping;
-    }
-
-    /// Lets the routes be created before the assembly that they reload.
-    private static final class Reloading implements ControlPages.Reloading {
-        private volatile @Nullable Assembly of;
-
-        @Override
-        public void reload() throws ControlPages.ReloadException {
-            Assembly assembly = of;
-            if (assembly == null) {
-                throw new ControlPages.ReloadException("the member is still starting");
-            }
-            try {
-                assembly.load();
-            } catch (StartException e) {
-                refused(e);
-                throw new ControlPages.ReloadException(String.valueOf(e.getMessage()));
-            }
-        }
-    }
-
-    private static WebSecurity security(
-            Options options, Network network, PrometheusRegistry registry) throws StartException {
-        if (options.web().configFile().isEmpty()) {
-            return WebSecurity.open(externalUrl(options, false));
-        }
-        try {
-            var environment =
-                    new SecurityEnvironment(
-                            settings(options.web()).prefix(),
-                            tls -> externalUrl(options, tls),
-                            network,
-                            new SecureRandom());
-            return LiveWebConfig.open(options.web().configFile().get(), environment, registry);
-        } catch (IllegalArgumentException e) {
-            throw new StartException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private static String externalUrl(Options options, boolean encrypted) {
-        return options.web()
-                .externalUrl()
-                .map(url -> url.replaceAll("/+$", ""))
-                .orElseGet(() ->
-                        (encrypted ? "https://" : "http://")
-                                + new HostPort(
-                                        hostName(), options.web().listen().getFirst().port()));
-    }
-
-    static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
-    }
-
-    private static HttpSettings settings(Options.Web web) {
-        return new HttpSettings(
-                web.listen().stream().map(Assembly::socketAddress).toList(),
-                HttpSettings.normalizedPrefix(
-                        web.routePrefix()
-                                .or(() -> web.externalUrl().map(url -> URI.create(url).getPath()))
-                                .orElse("")),
-                HttpSettings.getConcurrency(web.getConcurrency()),
-                web.timeout());
-    }
-
-    private static HttpServer listen(
-            HttpSettings settings,
-            WebSecurity security,
-            List<Object> pages,
-            PrometheusRegistry metrics)
-            throws StartException {
-
-        try {
-            return HttpServer.start(settings, security, pages, metrics);
-        } catch (Exception e) {
-            throw new StartException(
-                    "cannot listen on "
-                            + settings.listen()
-                            + ": "
-                            + Throwables.getRootCause(e).getMessage(),
-                    e);
-        }
-    }
-
-    private static ProbeServer probes(HostPort address, HealthCheckRegistry readiness)
-            throws StartException {
-        try {
-            var server = ProbeServer.start(socketAddress(address), readiness);
-            LOG.atInfo().addKeyValue("port", server.port()).log("Serving health probes");
-            return server;
-        } catch (IOException e) {
-            throw new StartException(
-                    "--web.probe-listen-address: cannot listen on %s: %s"
-                            .formatted(address, Throwables.getRootCause(e).getMessage()),
-                    e);
-        }
-    }
-
-    private static InetSocketAddress socketAddress(HostPort address) {
-        return address.isEveryInterface()
-                ? new InetSocketAddress(address.port())
-                : new InetSocketAddress(address.host(), address.port());
-    }
-
-    private static void announce(InetSocketAddress address, WebSecurity security) {
-        String host =
-                address.getAddress().isAnyLocalAddress()
-                        ? "[::]"
-                        : new HostPort(address.getAddress().getHostAddress(), 0).host();
-        LOG.atInfo().addKeyValue("address", host + ":" + address.getPort()).log("Listening on");
-        boolean encrypted = security.tls().isPresent();
-        LOG.atInfo()
-                .addKeyValue("http2", encrypted && security.http2())
-                .addKeyValue("address", host + ":" + address.getPort())
-                .log(encrypted ? "TLS is enabled." : "TLS is disabled.");
+        var instance = new HostPort(Networks.hostName(), http.addresses().getFirst().getPort());
+        scraping.start(
+                new SelfScrape(registry, "tocsin", instance.toString()), first.own().selfScrape());
+        member.start(served, shadowRules::rulesLoaded);
+        reloader.started();
+        http.addresses().forEach(address -> WebSetup.announce(address, security));
+        return new Assembly(reloader, http);
     }
 
     /// Reloads the configuration. If it is invalid, the previous one stays active.
     public void reload() {
-        try {
-            load();
-        } catch (StartException e) {
-            refused(e);
-        }
-    }
-
-    private static void refused(StartException e) {
-        LOG.atError()
-                .addKeyValue("err", e.getMessage())
-                .log("Loading configuration file failed; the previous configuration stays active");
-    }
-
-    private void load() throws StartException {
-        loading.lock();
-        try {
-            ConfigPart.Loaded read = config.read();
-            var following = shadowRules.prepare(read.own());
-            storages.use(read.own().storages());
-            alertmanagers.use(read.own());
-            ConfigPart.Loaded loaded = config.accept(read);
-            scraping.every(loaded.own().selfScrape());
-            pipeline.use(loaded.routing());
-            silences.use(loaded.own().silences());
-            shadowRules.use(following);
-            if (hasBegun) {
-                rules.use(loaded);
-                shadowRules.rulesLoaded();
-            }
-            loads.loaded();
-        } catch (StartException e) {
-            config.refuse();
-            loads.failed(String.valueOf(e.getMessage()));
-            throw e;
-        } finally {
-            loading.unlock();
-        }
-    }
-
-    /// Applies the newest rules and routes of teams. Parts whose input is the same are left alone.
-    private void updateTeams() {
-        loading.lock();
-        try {
-            ConfigPart.Loaded before = config.current().orElseThrow();
-            ConfigPart.Loaded after = config.updateTeams();
-            boolean rerouted =
-                    after.hash() != before.hash()
-                            || !after.routing()
-                                    .pipeline()
-                                    .inhibitRules()
-                                    .equals(before.routing().pipeline().inhibitRules());
-            if (rerouted) {
-                pipeline.use(after.routing());
-            }
-            if (hasBegun && (rerouted || !after.rules().equals(before.rules()))) {
-                rules.use(after);
-                shadowRules.rulesLoaded();
-            }
-        } finally {
-            loading.unlock();
-        }
+        reloader.reloadOrLog();
     }
 
     /// Whether a configuration file has changed since it was last read.
     public boolean filesChanged() {
-        return config.hasChanged();
+        return reloader.filesChanged();
     }
 
     /// The addresses listened on.

@@ -5,10 +5,25 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.config.Scopes;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
-import tocsin.rules.RuleGroupView;
-import tocsin.rules.RuleMemberView;
+import tocsin.server.adapters.ClusterStatuses;
+import tocsin.server.adapters.ConsolePart;
+import tocsin.server.adapters.HistoryPart;
+import tocsin.server.adapters.LoadedRuleSource;
+import tocsin.server.adapters.MemberReplayFactory;
+import tocsin.server.adapters.MemberRuleStatus;
+import tocsin.server.adapters.MemberTrials;
+import tocsin.server.adapters.PipelineAckService;
+import tocsin.server.adapters.PipelineAlerting;
+import tocsin.server.adapters.PipelineExplainSource;
+import tocsin.server.adapters.PipelineOutboxService;
+import tocsin.server.adapters.RefusedRequests;
+import tocsin.server.adapters.RequestExplainSource;
+import tocsin.server.adapters.SampleReads;
+import tocsin.server.adapters.SampleWrites;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.Alerting;
@@ -19,6 +34,13 @@ import tocsin.server.api.alertmanager.GroupsResource;
 import tocsin.server.api.alertmanager.SilenceResource;
 import tocsin.server.api.alertmanager.SilencesResource;
 import tocsin.server.api.alertmanager.StatusResource;
+import tocsin.server.api.configs.AlertmanagerConfigResource;
+import tocsin.server.api.configs.BuildInfoResource;
+import tocsin.server.api.configs.MimirErrors;
+import tocsin.server.api.configs.MimirMount;
+import tocsin.server.api.configs.RuleGroupsResource;
+import tocsin.server.api.configs.TenantRulesResource;
+import tocsin.server.api.configs.VersionsResource;
 import tocsin.server.api.prometheus.AdminResource;
 import tocsin.server.api.prometheus.BlocksResource;
 import tocsin.server.api.prometheus.ExemplarsResource;
@@ -27,7 +49,6 @@ import tocsin.server.api.prometheus.FederateResource;
 import tocsin.server.api.prometheus.FormatResource;
 import tocsin.server.api.prometheus.MessageMemory;
 import tocsin.server.api.prometheus.OtlpResource;
-import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.api.prometheus.ParseResource;
 import tocsin.server.api.prometheus.ProcessView;
 import tocsin.server.api.prometheus.PromConventions;
@@ -43,8 +64,10 @@ import tocsin.server.api.scopes.ScopedAlerting;
 import tocsin.server.api.scopes.ScopedOutbox;
 import tocsin.server.api.scopes.ScopedSilences;
 import tocsin.server.api.scopes.TeamRouting;
+import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
+import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
@@ -58,24 +81,34 @@ import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
-import tocsin.server.api.tocsin.RuleStatusService;
-import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.api.tocsin.ShadowRulesResource;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
+import tocsin.server.configs.ConfigService;
+import tocsin.server.environment.AlertmanagersPart;
+import tocsin.server.environment.DataFormat;
+import tocsin.server.environment.StoredHistory;
+import tocsin.server.environment.Telemetry;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
+import tocsin.server.http.ControlPages;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
 import tocsin.server.http.OlderMembers;
+import tocsin.server.member.Member;
+import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.metrics.GaugeReading;
+import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.RunbooksMetric;
 import tocsin.server.openapi.OpenApiResource;
-import tocsin.server.reload.ConfigPart;
+import tocsin.server.reload.ConfigReader;
+import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.Forwarding;
+import tocsin.server.storages.StoragesPart;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
@@ -86,6 +119,7 @@ import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
 import tocsin.version.Version;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,71 +129,58 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /// All HTTP resources of a member: the Alertmanager, Prometheus and Tocsin APIs, and the web UI.
+///
+/// @param clients detects disconnected clients
 record HttpRoutes(
+        Options options,
         PrometheusRegistry registry,
-        ConfigPart config,
-        StorePart store,
-        SampleIngestion ingestion,
+        MemoryBudget budget,
+        Member member,
+        ConfigReader reader,
+        StoredHistory stored,
+        Telemetry telemetry,
         StoragesPart storages,
-        MeshPart mesh,
-        PipelinePart pipeline,
-        SilencesPart silences,
-        RulesPart rules,
         ShadowRulesPart shadowRules,
         AlertmanagersPart alertmanagers,
         Replays replays,
         ConsolePart console,
-        MemoryPart memory,
-        TeamsPart teams,
-        StoredConfigsPart stored,
-        Settings settings) {
+        ClientWatch clients,
+        Instant started) {
 
-    /// Settings from flags and configuration files.
-    ///
-    /// @param adminApi whether samples may be deleted, and snapshots taken
-    /// @param matchers how matchers are read
-    /// @param otlp stores OTLP requests; empty if the receiver is disabled
-    /// @param query the lookback and the features
-    /// @param clients detects disconnected clients
-    record Settings(
-            boolean adminApi,
-            MatcherParser.Mode matchers,
-            AlertBounds bounds,
-            ProcessView process,
-            Optional<OtlpWrite> otlp,
-            Options.Query query,
-            ClientWatch clients) {}
-
-    /// All resources.
+    /// All resources and handlers.
     ///
     /// @param externalUrl where people reach this installation
-    List<Object> pages(String externalUrl) {
+    /// @param prefix the path below which the routes are served
+    List<Object> pages(String externalUrl, String prefix, ControlPages control) {
         var conventions = new Conventions();
         var promConventions = new PromConventions();
-        var inbox = new Inbox(pipeline.loop());
+        var inbox = new Inbox(member.pipeline().loop());
         List<Object> pages = new ArrayList<>();
         pages.add(new Errors(List.of(conventions, promConventions)));
-        pages.add(new OlderMembers(mesh::peersWithoutScopes));
+        pages.add(new OlderMembers(member.mesh()::peersWithoutScopes));
         pages.add(conventions);
         pages.add(promConventions);
         pages.addAll(alertmanagerApi());
         OutboxService outbox =
                 new ScopedOutbox(
-                        new PipelineOutboxService(pipeline, routing(), externalUrl), routing());
+                        new PipelineOutboxService(
+                                member.pipeline(), history(), routing(), externalUrl),
+                        routing());
         pages.add(new OutboxResource(outbox));
         pages.add(new ReceiversResource(outbox));
         Forwarding forwarding = storages.forwarding();
         pages.add(forwarding);
         pages.addAll(prometheusApi(forwarding));
-        pages.addAll(stored.resources(rules::groups));
+        configApi().ifPresent(configs -> pages.addAll(configApi(configs)));
         pages.add(inbox);
         var making =
                 new MemberReplayFactory(
-                        config,
+                        member.config(),
+                        reader,
                         storages.queries().limits(),
                         storages::forReplay,
                         recorded(),
-                        alertmanagers::labelled,
+                        alerts -> RuleAlertSink.labelled(member.config().own(), alerts),
                         externalUrl);
         pages.addAll(
                 UserInterface.pages(
@@ -168,161 +189,198 @@ record HttpRoutes(
                         ruleEditor(making)));
         pages.add(
                 new ClusterResource(
-                        mesh::inDetail,
-                        () -> mesh.view().status(),
-                        rules::members,
+                        member.mesh()::inDetail,
+                        () -> cluster().get().status(),
+                        member.rules()::members,
                         Version.TOCSIN));
         pages.add(new EvaluationsResource(ruleStatus()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
-        pages.add(new ShadowResource(pipeline.shadow()));
+        pages.add(new ShadowResource(member.pipeline().shadow()));
         pages.add(new ShadowRulesResource(shadowRules.shadow()));
         pages.add(slackActions());
         pages.add(
                 new BackupResource(
                         new BackupSource(
-                                store.dataDirectory(),
+                                options.storage().path(),
                                 DataFormat.VERSION,
-                                mesh::snapshot,
-                                store.store()),
-                        mesh::view));
+                                member.mesh()::snapshot,
+                                member.store().store()),
+                        cluster()));
         pages.add(new OpenApiResource(externalUrl));
         RunbooksMetric.register(registry, externalUrl);
         pages.add(new MetricsPage(registry));
+        pages.add(control);
+        pages.add(new RequestMetrics(prefix, registry));
+        pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts()));
+        pages.add(telemetry.requestHandler());
+        // The last handler is the outermost.
+        configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs::label)));
         return pages;
+    }
+
+    /// Empty without `--web.enable-config-api`.
+    private Optional<ConfigService> configApi() {
+        return Optional.of(member.storedConfigs()).filter(_ -> options.web().configApi());
+    }
+
+    private List<Object> configApi(ConfigService configs) {
+        return List.of(
+                new MimirErrors(),
+                new BuildInfoResource(),
+                new RuleGroupsResource(configs),
+                new AlertmanagerConfigResource(configs),
+                new TenantRulesResource(configs, member.rules()::groups, Parser::selector),
+                new VersionsResource(configs));
+    }
+
+    private ClusterStatuses cluster() {
+        return new ClusterStatuses(member.mesh());
+    }
+
+    private HistoryPart history() {
+        return new HistoryPart(stored.disk(), stored.replication(), member.mesh());
+    }
+
+    private SampleReads reads() {
+        return new SampleReads(
+                member.store().store(), member.store().metadata(), InstantSource.system());
+    }
+
+    private SilenceService silences() {
+        SilenceAutomation automation = member.silences().automation();
+        return new LoopSilenceService(
+                member.silences().loop(),
+                automation.recurring(),
+                automation::settings,
+                Instant::now);
     }
 
     private TeamRouting routing() {
         return new TeamRouting(
-                () -> pipeline.config().pipeline().route(), () -> config.teams().inForce());
+                () -> member.pipeline().config().pipeline().route(),
+                () -> member.config().teams().inForce());
     }
 
     private Alerting alerting() {
-        return new ScopedAlerting(new PipelineAlerting(pipeline), routing(), teams.quotas());
+        return new ScopedAlerting(
+                new PipelineAlerting(member.pipeline(), telemetry),
+                routing(),
+                member.teams().quotas());
     }
 
     private AckService acks() {
-        return new ScopedAcks(new PipelineAckService(pipeline));
+        return new ScopedAcks(new PipelineAckService(member.pipeline()));
     }
 
     private List<Object> alertmanagerApi() {
         Alerting alerting = alerting();
         ExplainService explain = explainService();
-        var parser = new MatcherParser(settings.matchers(), "api");
+        var parser = new MatcherParser(options.matchers(), "api");
         Function<String, Matcher> matchers = parser::one;
         var metrics = new ApiMetrics(registry);
+        Options.AlertSize size = options.alerts().size();
         List<Object> pages = new ArrayList<>();
         pages.add(new AlertsResource(alerting, matchers));
         pages.add(
                 new AlertPostHandler(
                         alerting,
                         parser::accepts,
-                        settings.bounds(),
-                        pipeline.pipeline().pool(),
+                        new AlertBounds(
+                                size.maxLabels(),
+                                size.maxNameBytes(),
+                                size.maxValueBytes(),
+                                size.maxBytes()),
+                        member.pipeline().pipeline().pool(),
                         metrics));
         pages.add(new GroupsResource(alerting, matchers));
         pages.add(new SilencesResource(alerting, matchers, parser::accepts));
         pages.add(new SilenceResource(alerting));
-        pages.add(new RecurringResource(new ScopedSilences(silences.service()), matchers));
-        pages.add(new PolicyResource(silences.service()));
+        pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
+        pages.add(new PolicyResource(silences()));
         pages.add(new AcksResource(acks(), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
         pages.add(new NoiseResource(explain.source(), matchers));
         pages.add(new HistoryResource(explain.source(), matchers));
-        pages.add(new StatusResource(alerting, mesh::view, matchers, Version.ALERTMANAGER));
+        pages.add(new StatusResource(alerting, cluster(), matchers, Version.ALERTMANAGER));
         return pages;
     }
 
     private SlackResource slackActions() {
         var actions = new MessageActions(alerting(), acks(), routing().root());
         return new SlackResource(
-                () -> pipeline.config().pipeline().receivers(),
-                () -> routing().receiverScopes(config.serverReceivers()),
+                () -> member.pipeline().config().pipeline().receivers(),
+                () ->
+                        routing()
+                                .receiverScopes(
+                                        member.config().serverRouting().pipeline().receivers()),
                 actions,
-                pipeline.shadow().isPresent(),
+                member.pipeline().shadow().isPresent(),
                 registry);
     }
 
     private List<Object> prometheusApi(Forwarding forwarding) {
         var queries =
                 new QueryHandlers(
-                        storages.engine(),
-                        forwarding::forward,
-                        settings.clients(),
-                        InstantSource.system());
-        var messages = new MessageMemory(memory.budget(), registry);
+                        storages.engine(), forwarding::forward, clients, InstantSource.system());
+        var writes = new SampleWrites(member.ingestion(), member.store().store());
+        var process =
+                new ProcessView(
+                        Version.PROMETHEUS,
+                        started,
+                        options.flags(),
+                        () -> member.config().current().ruleEngineYaml(),
+                        options.storage().samples().retention(),
+                        new GaugeReading(registry)::value);
+        var messages = new MessageMemory(budget, registry);
         return List.of(
                 queries.instantHandler(),
                 queries.rangeHandler(),
                 new FormatResource(storages.queries()::parse),
                 new ParseResource(storages.queries()::parse),
-                new SeriesResource(storages.source(), Parser::selector, store.metadata()),
-                new ExemplarsResource(store.exemplars(), storages.queries()::parse),
-                new RulesResource(rules::groups, Parser::selector),
-                new WriteResource(ingestion.remoteWrite(), messages),
-                new OtlpResource(settings.otlp(), messages),
+                new SeriesResource(storages.source(), Parser::selector, reads().descriptions()),
+                new ExemplarsResource(reads().exemplars(), storages.queries()::parse),
+                new RulesResource(member.rules()::groups, Parser::selector),
+                new WriteResource(writes.remoteWrite(), messages),
+                new OtlpResource(writes.otlp(), messages),
                 new FederateResource(
-                        store.federation(
-                                () -> config.own().externalLabels(), settings.query().lookback()),
+                        reads().federation(
+                                        () -> member.config().own().externalLabels(),
+                                        options.query().lookback()),
                         Parser::selector),
-                new BlocksResource(store::blocks),
-                new ReadResource(store.remoteRead(() -> config.own().externalLabels()), messages),
+                new BlocksResource(reads()::blocks),
+                new ReadResource(
+                        reads().remoteRead(() -> member.config().own().externalLabels()), messages),
                 new AdminResource(
-                        settings.adminApi() ? Optional.of(ingestion.admin()) : Optional.empty(),
+                        options.web().adminApi() ? Optional.of(writes) : Optional.empty(),
                         Parser::selector),
                 new TargetsResource(alertmanagers::view),
                 new FeaturesResource(
                         storages.queries().language(),
-                        settings.query().features(),
-                        settings.adminApi(),
-                        settings.otlp().isPresent()),
-                new PromStatusResource(settings.process(), store.store()));
+                        options.query().features(),
+                        options.web().adminApi(),
+                        writes.otlp().isPresent()),
+                new PromStatusResource(process, member.store().store()));
     }
 
     private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
-        var data =
-                new LoadedRuleSource(
-                        ruleStatus(), storages.consoleQueries(), config, alertmanagers);
-        var trials = new MemberTrials(config, data, store.metadata(), making);
-        return stored.api().map(configs -> new RuleEditor(configs, trials, replays));
+        var data = new LoadedRuleSource(ruleStatus(), storages.consoleQueries(), member.config());
+        var trials = new MemberTrials(member.config(), data, reads().descriptions(), making);
+        return configApi().map(configs -> new RuleEditor(configs, trials, replays));
     }
 
     private ExplainService explainService() {
         return new ExplainService(
                 new RequestExplainSource(recorded()),
-                new LoadedRuleSource(
-                        ruleStatus(), storages.consoleQueries(), config, alertmanagers));
+                new LoadedRuleSource(ruleStatus(), storages.consoleQueries(), member.config()));
     }
 
     private PipelineExplainSource recorded() {
-        return new PipelineExplainSource(pipeline, memory.budget().pool(MemoryUse.QUERIES));
+        return new PipelineExplainSource(
+                member.pipeline(), history(), budget.pool(MemoryUse.QUERIES));
     }
 
     private ScopedRuleStatus ruleStatus() {
-        return new ScopedRuleStatus(allRules());
-    }
-
-    private RuleStatusService allRules() {
-        return new RuleStatusService() {
-            @Override
-            public List<RuleGroupView> groups() throws InterruptedException {
-                return rules.groups();
-            }
-
-            @Override
-            public List<List<String>> cycles() throws InterruptedException {
-                return rules.cycles();
-            }
-
-            @Override
-            public List<RuleMemberView> members() {
-                return rules.members();
-            }
-
-            @Override
-            public List<Quarantined> quarantined() {
-                return config.quarantined();
-            }
-        };
+        return new ScopedRuleStatus(new MemberRuleStatus(member.rules(), reader));
     }
 
     private UserInterface.Ports shown(
@@ -334,9 +392,9 @@ record HttpRoutes(
         versions.put("Java", System.getProperty("java.version"));
         return new UserInterface.Ports(
                 alerting(),
-                pipeline.shadow(),
-                mesh::view,
-                () -> PeerProgress.of(mesh.inDetail()),
+                member.pipeline().shadow(),
+                cluster(),
+                () -> PeerProgress.of(member.mesh().inDetail()),
                 ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries().forRequests(),
@@ -345,20 +403,20 @@ record HttpRoutes(
                 routing()::visibleRoot,
                 () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
                 outbox,
-                new MatcherParser(settings.matchers(), "ui")::list,
-                new Build(
-                        settings.process().started(), versions, config::refused, memory::problems),
-                new ScopedSilences(silences.service()),
+                new MatcherParser(options.matchers(), "ui")::list,
+                new Build(started, versions, reader::refused, member.memory()::problems),
+                new ScopedSilences(silences()),
                 console.notebooks(),
-                teams,
+                member.teams(),
                 this::teamNames,
                 console.checks());
     }
 
     private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = config.scopes();
+        Scopes scopes = member.config().scopes();
         var names = new TreeSet<>(scopes.teams().keySet());
-        config.teams()
+        member.config()
+                .teams()
                 .inForce()
                 .documents()
                 .forEach(each ->

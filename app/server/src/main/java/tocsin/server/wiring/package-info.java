@@ -1,4 +1,4 @@
-/// Creates the components of a member and connects them. Start at [Assembly].
+/// Connects a member to its flags, its environment and its HTTP routes. Start at [Assembly].
 @NullMarked
 package tocsin.server.wiring;
 

@@ -11,7 +11,7 @@ import tocsin.loop.LoopThread;
 import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
-import tocsin.server.lifecycle.StartException;
+import tocsin.server.member.environment.StartException;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceLimits;
 import tocsin.silence.SilenceSchema;

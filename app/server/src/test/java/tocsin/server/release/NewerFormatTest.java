@@ -15,7 +15,7 @@ import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
-import tocsin.server.lifecycle.StartException;
+import tocsin.server.member.environment.StartException;
 import tocsin.silence.SilenceSchema;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.ByteOut;

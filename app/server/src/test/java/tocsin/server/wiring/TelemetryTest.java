@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.server.environment.Telemetry;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.lifecycle.Lifecycle;
 

@@ -1,0 +1,209 @@
+package tocsin.server.member;
+
+import tocsin.server.configs.ConfigService;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.alerts.SilencesPart;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.configuration.StoredConfigsPart;
+import tocsin.server.member.configuration.TeamUpdates;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.server.member.memory.MemoryPart;
+import tocsin.server.member.rules.RoutedStorages;
+import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.rules.RulesPart;
+import tocsin.server.member.samples.QueryPart;
+import tocsin.server.member.samples.SampleIngestion;
+import tocsin.server.member.samples.StorePart;
+
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// One member of a cluster: its store, rules, pipeline and replicated maps. It creates no thread or
+/// socket and reads no clock of its own, so the server and the simulation run the same code.
+///
+/// [#open] recovers the member's state, and from then on it accepts alerts and samples. After
+/// [#start], it waits for the state of its peers, and then evaluates rules and sends notifications.
+/// The environment closes its components. Methods may block, and are thread-safe.
+public final class Member {
+    private final Environment environment;
+    private final ActiveConfiguration config;
+    private final StorePart store;
+    private final MeshPart mesh;
+    private final SampleIngestion ingestion;
+    private final QueryPart queries;
+    private final ConfigService stored;
+    private final PipelinePart pipeline;
+    private final SilencesPart silences;
+    private final RulesPart rules;
+    private final MemoryPart memory;
+    private final TeamsPart teams;
+
+    /// Serializes changes of configuration and the end of start-up.
+    private final ReentrantLock applying = new ReentrantLock();
+
+    private Runnable rulesLoaded = () -> {};
+    private volatile boolean running;
+
+    private Member(MemberSettings settings, Environment environment, ActiveConfiguration config)
+            throws StartException, InterruptedException {
+        this.environment = environment;
+        this.config = config;
+        store = StorePart.open(settings.store(), environment);
+        mesh = MeshPart.open(settings, environment);
+        ingestion = new SampleIngestion(settings, config::own, store, mesh, environment);
+        queries = new QueryPart(settings.query(), config::own, environment);
+        stored = StoredConfigsPart.open(mesh, config.teams(), environment);
+        // The pipeline must recover with the routes of all teams, or their groups would be lost.
+        pipeline = PipelinePart.open(settings, config.updateTeams().routing(), mesh, environment);
+        ingestion.recordRejectionsIn(pipeline.history());
+        silences =
+                SilencesPart.open(pipeline, mesh, settings.externalUrl(), config.own().silences());
+        var alerts = new RuleAlertSink(pipeline, config::own, environment.outputs());
+        var storages = new RoutedStorages(store, queries, config::own, settings.externalUrl());
+        rules =
+                RulesPart.open(
+                        new RulesPart.Joined(storages, mesh, alerts, ingestion),
+                        config.own(),
+                        settings.externalUrl(),
+                        environment);
+        memory = MemoryPart.start(store.store(), mesh.self(), alerts, environment);
+        teams = TeamsPart.open(config, store.store(), pipeline, rules, environment.clock());
+    }
+
+    /// Opens a member. Its components are registered with the environment, even if this fails.
+    public static Member open(
+            MemberSettings settings, Environment environment, ActiveConfiguration config)
+            throws StartException, InterruptedException {
+        return new Member(settings, environment, config);
+    }
+
+    /// Begins to evaluate and to notify, in the background, once the peers' state has arrived.
+    ///
+    /// @param storages the external storages of the first configuration, by name
+    /// @param listener is called whenever rules have been loaded
+    public void start(Map<String, RoutedStorages.Served> storages, Runnable listener) {
+        exclusively(() -> {
+            rulesLoaded = listener;
+            rules.storages().use(config.own().storages(), storages);
+        });
+        Executor background = environment.executor("configuration", Work.CONFIGURATION);
+        var updates =
+                new TeamUpdates(background, environment, () -> exclusively(this::updateTeams));
+        config.teams().onChange(updates::schedule);
+        background.execute(() -> {
+            try {
+                mesh.awaitSettled();
+            } catch (InterruptedException _) {
+                return; // the member is stopping
+            }
+            ingestion.membershipSettled();
+            exclusively(this::run);
+        });
+    }
+
+    private void run() {
+        updateTeams();
+        silences.start();
+        pipeline.start();
+        running = true;
+        load(config.current());
+    }
+
+    /// Replaces the server's configuration. The caller has done everything that can fail.
+    ///
+    /// @param storages its external storages, by name
+    public void apply(Configuration files, Map<String, RoutedStorages.Served> storages) {
+        exclusively(() -> {
+            rules.storages().use(files.own().storages(), storages);
+            Configuration merged = config.use(files);
+            pipeline.use(merged.routing());
+            silences.use(merged.own().silences());
+            load(merged);
+        });
+    }
+
+    /// Applies the newest rules and routes of teams. Parts whose input is the same are left alone.
+    private void updateTeams() {
+        Configuration before = config.current();
+        Configuration after = config.updateTeams();
+        boolean rerouted = !after.routesLike(before);
+        if (rerouted) {
+            pipeline.use(after.routing());
+        }
+        if (rerouted || !after.rules().equals(before.rules())) {
+            load(after);
+        }
+    }
+
+    private void load(Configuration configuration) {
+        if (running) {
+            rules.use(configuration);
+            rulesLoaded.run();
+        }
+    }
+
+    private void exclusively(Runnable change) {
+        applying.lock();
+        try {
+            change.run();
+        } finally {
+            applying.unlock();
+        }
+    }
+
+    /// Whether the member has stopped waiting for its peers, and evaluates and notifies.
+    public boolean isRunning() {
+        return running;
+    }
+
+    public ActiveConfiguration config() {
+        return config;
+    }
+
+    public StorePart store() {
+        return store;
+    }
+
+    public MeshPart mesh() {
+        return mesh;
+    }
+
+    public SampleIngestion ingestion() {
+        return ingestion;
+    }
+
+    public QueryPart queries() {
+        return queries;
+    }
+
+    /// The rules and routes that are stored in the cluster.
+    public ConfigService storedConfigs() {
+        return stored;
+    }
+
+    public PipelinePart pipeline() {
+        return pipeline;
+    }
+
+    public SilencesPart silences() {
+        return silences;
+    }
+
+    public RulesPart rules() {
+        return rules;
+    }
+
+    public MemoryPart memory() {
+        return memory;
+    }
+
+    public TeamsPart teams() {
+        return teams;
+    }
+}

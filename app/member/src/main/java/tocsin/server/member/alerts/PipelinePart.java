@@ -1,0 +1,182 @@
+package tocsin.server.member.alerts;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.config.AlertmanagerFile;
+import tocsin.history.History;
+import tocsin.history.internal.RejectionRecorder;
+import tocsin.labels.Labels;
+import tocsin.loop.EventLoop;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.quota.Limit;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.Outputs;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.server.migration.AlertmanagerImport;
+import tocsin.server.shadow.MemberModes;
+import tocsin.server.shadow.ShadowMode;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+
+/// The alert pipeline on its loop.
+public final class PipelinePart {
+    private static final Logger LOG = LoggerFactory.getLogger(PipelinePart.class);
+
+    private static final Duration DRAIN_TIMEOUT = ClusterTiming.DEFAULT.drainTimeout();
+
+    private static final int LOOP_LIMIT = 100_000;
+    private static final Duration SILENCE_RECORDING_INTERVAL = Duration.ofDays(1);
+
+    private final Outputs outputs;
+    private final Duration startDelay;
+    private final History history;
+    private final RejectionRecorder rejectedAlerts;
+    private final EventLoop loop;
+    private final AlertPipeline pipeline;
+    private final MigrationPart migration;
+    private volatile AlertmanagerFile.Read config;
+
+    private PipelinePart(
+            MemberSettings settings,
+            AlertmanagerFile.Read config,
+            MeshPart mesh,
+            Environment environment)
+            throws StartException {
+        this.config = config;
+        outputs = environment.outputs();
+        startDelay = settings.pipeline().startDelay();
+        Optional<AlertmanagerImport> files = MigrationPart.prepare(settings);
+        history = environment.openHistory();
+        rejectedAlerts =
+                new RejectionRecorder(
+                        history::add, environment.clock()::instant, Labels.ALERT_NAME);
+        Executor senders = environment.executor("send", Work.NOTIFICATIONS);
+        loop = environment.loop("pipeline", LOOP_LIMIT);
+        PipelineConfig first = outputs.notifiers(config);
+        MemberModes modes = mesh.modes(loop);
+        var parts =
+                new AlertPipeline.Parts(
+                        loop,
+                        senders,
+                        mesh.replication(),
+                        modes,
+                        outputs.observing(history),
+                        () -> environment.newId().toString(),
+                        environment.random());
+        pipeline =
+                loop.ask(() ->
+                                new AlertPipeline(
+                                        parts, settings.pipeline(), first, environment.registry()))
+                        .join();
+        environment.opened("notifications", () -> leave(mesh, environment));
+        outputs.attach(loop, pipeline);
+        migration = new MigrationPart(settings, files, loop, pipeline, mesh, modes, environment);
+    }
+
+    /// Recovers the pipeline's state. It sends nothing until it is started.
+    public static PipelinePart open(
+            MemberSettings settings,
+            AlertmanagerFile.Read config,
+            MeshPart mesh,
+            Environment environment)
+            throws StartException {
+        var part = new PipelinePart(settings, config, mesh, environment);
+        part.loop.surely(part::recordSilences);
+        if (part.shadow().isPresent()) {
+            part.use(config);
+        }
+        return part;
+    }
+
+    /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
+    private void leave(MeshPart mesh, Environment environment) throws InterruptedException {
+        var left = new CompletableFuture<Void>();
+        loop.surely(() -> {
+            var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
+        });
+        if (environment.await(left, DRAIN_TIMEOUT)) {
+            mesh.awaitHeard(loop);
+        } else {
+            LOG.atWarn()
+                    .addKeyValue("waited", DRAIN_TIMEOUT)
+                    .log("Shutting down with a notification in flight; it may be sent again");
+        }
+    }
+
+    private void recordSilences() {
+        pipeline.recordSilences();
+        loop.after(SILENCE_RECORDING_INTERVAL, this::recordSilences);
+    }
+
+    /// Begins to notify, after the start delay.
+    public void start() {
+        migration.importFiles();
+        loop.after(startDelay, pipeline::open);
+    }
+
+    /// Replaces the configuration.
+    public void use(AlertmanagerFile.Read read) {
+        PipelineConfig observed = outputs.notifiers(read);
+        PipelineConfig effective =
+                shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
+        loop.ask(
+                        () -> {
+                            pipeline.use(effective);
+                            return read;
+                        })
+                .join();
+        config = read;
+    }
+
+    /// The current configuration.
+    public AlertmanagerFile.Read config() {
+        return config;
+    }
+
+    /// The pipeline's loop.
+    public EventLoop loop() {
+        return loop;
+    }
+
+    /// The pipeline, to be used on its loop only.
+    public AlertPipeline pipeline() {
+        return pipeline;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    /// Records alerts that did not reach the pipeline.
+    public RejectionRecorder rejectedAlerts() {
+        return rejectedAlerts;
+    }
+
+    public Optional<ShadowMode> shadow() {
+        return migration.shadow();
+    }
+
+    public MemberModes modes() {
+        return migration.modes();
+    }
+
+    /// What each team uses of its limits.
+    public Map<Limit, Map<String, Long>> usageByTeam() throws InterruptedException {
+        try {
+            return loop.ask(pipeline::usageByTeam).get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("reading the usage of teams failed", e);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package tocsin.server.member.cluster;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.cluster.ClusterView;
+import tocsin.cluster.PeerChannel;
+import tocsin.history.HistoryReplication;
+import tocsin.loop.EventLoop;
+import tocsin.mesh.Links;
+import tocsin.mesh.Mesh;
+import tocsin.mesh.MeshClusterView;
+import tocsin.mesh.MeshTiming;
+import tocsin.mesh.MeshView;
+import tocsin.mesh.Settling;
+import tocsin.mesh.wire.Lane;
+import tocsin.server.configs.HistorySchema;
+import tocsin.server.member.environment.Connection;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MapLogs;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.server.shadow.MemberModes;
+import tocsin.storage.otlp.OtlpReceiver;
+import tocsin.storage.replication.SampleReplication;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+
+/// The mesh of a member: its name, its links, its maps and their logs.
+public final class MeshPart {
+    private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
+    private static final String SCOPES = "scopes";
+    private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
+
+    /// In a large cluster, a member compares its maps with only a few peers at first.
+    private static final int ENOUGH_PEERS = 3;
+
+    private final MemberSettings settings;
+    private final Environment environment;
+    private final Connection connection;
+    private final Links links;
+    private final MapLogs logs;
+    private final Mesh mesh;
+    private final PeersLacking withoutScopes;
+    private volatile boolean settled;
+
+    private MeshPart(
+            MemberSettings settings, Environment environment, MapLogs logs, Connection connection) {
+        this.settings = settings;
+        this.environment = environment;
+        this.logs = logs;
+        this.connection = connection;
+        links = connection.links();
+        mesh =
+                environment.opened(
+                        "mesh",
+                        new Mesh(links, logs, MeshTiming.defaults(), environment.registry()));
+        withoutScopes =
+                new PeersLacking(peer -> links.supports(peer, SCOPES), connection::isConnected);
+    }
+
+    /// Joins the cluster, unless clustering is off.
+    public static MeshPart open(MemberSettings settings, Environment environment)
+            throws StartException, InterruptedException {
+        MapLogs logs = environment.openLogs();
+        return new MeshPart(settings, environment, logs, environment.join(capabilities(settings)));
+    }
+
+    private static Set<String> capabilities(MemberSettings settings) {
+        var capabilities =
+                new HashSet<String>(
+                        Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY, SCOPES));
+        capabilities.addAll(MemberModes.capabilities(settings.shadowMode()));
+        if (settings.ingestion().replication().isPresent()) {
+            capabilities.add(SampleReplication.CAPABILITY);
+        }
+        if (settings.ingestion().sharesDeltas()) {
+            capabilities.add(OtlpReceiver.DELTA_CAPABILITY);
+        }
+        return capabilities;
+    }
+
+    /// Blocks until this member is in sync and has waited for its configured peers, or until the
+    /// settle timeout.
+    public void awaitSettled() throws InterruptedException {
+        if (address().isPresent() && !settings.cluster().peers().isEmpty()) {
+            var settling = new Settling(MISSING_AFTER, settings.cluster().settleTimeout());
+            long started = environment.monotonicNanos();
+            while (!isOver(settling, Duration.ofNanos(environment.monotonicNanos() - started))) {
+                environment.sleep(POLL_INTERVAL);
+            }
+        }
+        settled = true;
+        warnOfMissingPeers();
+    }
+
+    private boolean isOver(Settling settling, Duration passed) {
+        int live = links.peers().size();
+        boolean inSync = live > 0 && mesh.isInStep() && hasStoredConfiguration();
+        return settling.isOver(passed, links.named(), live, inSync);
+    }
+
+    /// Members that never meet each send every notification.
+    private void warnOfMissingPeers() {
+        int met = links.peers().size();
+        if (met < links.named()) {
+            LOG.atWarn()
+                    .addKeyValue("named", links.named())
+                    .addKeyValue("met", met)
+                    .addKeyValue("peers", settings.cluster().peers())
+                    .log(
+                            "Some peers in --cluster.peer did not respond; connecting will be"
+                                    + " retried");
+        }
+    }
+
+    /// Whether the peers' stored rules and routes have arrived. Without them, this member would
+    /// misroute alerts. The mesh does not wait for that map, because older members lack it.
+    private boolean hasStoredConfiguration() {
+        List<MeshView.Peer> peers =
+                mesh.view().maps().stream()
+                        .filter(map -> map.name().equals(HistorySchema.NAME))
+                        .flatMap(map -> map.peers().stream())
+                        .filter(peer -> links.supports(peer.name(), SCOPES))
+                        .toList();
+        return peers.stream().filter(MeshView.Peer::inStep).count()
+                >= Math.min(peers.size(), ENOUGH_PEERS);
+    }
+
+    /// Whether this member has stopped waiting for the state of its peers.
+    public boolean isSettled() {
+        return settled;
+    }
+
+    /// This member's name, even if clustering is off.
+    public String self() {
+        return links.self();
+    }
+
+    /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
+    public Optional<PeerChannel> channel(String capability, Lane lane) {
+        return connection.channel(capability, lane);
+    }
+
+    /// The live peers whose release does not know scopes.
+    public List<String> peersWithoutScopes() {
+        return withoutScopes.among(links.peers().stream().map(Links.Peer::name).toList());
+    }
+
+    /// The maps that members share.
+    public Mesh replication() {
+        return mesh;
+    }
+
+    /// Waits a limited time until all live peers have the writes of a loop's maps.
+    public void awaitHeard(EventLoop loop) throws InterruptedException {
+        long started = environment.monotonicNanos();
+        while (environment.monotonicNanos() - started < HEARD_WITHIN.toNanos()
+                && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
+            environment.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// The live members, for use on `loop`.
+    public ClusterView cluster(EventLoop loop) {
+        return new MeshClusterView(links, mesh, loop);
+    }
+
+    /// The current disk error, if any.
+    public Optional<String> diskError() {
+        return logs.error();
+    }
+
+    /// The state of members and maps.
+    public MeshView inDetail() {
+        return mesh.view();
+    }
+
+    /// Members that failed, or that were configured and never joined.
+    public int unreachablePeers() {
+        return Math.max(links.failed(), links.named() - links.peers().size());
+    }
+
+    /// The advertised `host:port`; empty if clustering is off.
+    public Optional<String> address() {
+        return connection.address();
+    }
+
+    /// The live members other than this one.
+    public List<Links.Peer> peers() {
+        return links.peers();
+    }
+
+    /// The log records of all maps, by name.
+    public Map<String, Iterable<byte[]>> snapshot() {
+        return mesh.snapshot();
+    }
+
+    /// The members that notify or are in shadow mode, for use on `loop`.
+    public MemberModes modes(EventLoop loop) {
+        IntSupplier unreachable = this::unreachablePeers;
+        if (address().isPresent() && settings.cluster().peers().isEmpty()) {
+            var known =
+                    new KnownPeers(
+                            settings.directory(), environment.executor("known-peers", Work.IO));
+            Runnable observe = () -> known.observe(links.peers().size());
+            links.watch(observe);
+            observe.run();
+            unreachable = () -> Math.max(unreachablePeers(), known.most() - links.peers().size());
+        }
+        return new MemberModes(cluster(loop), links::supports, unreachable, settings.shadowMode());
+    }
+}

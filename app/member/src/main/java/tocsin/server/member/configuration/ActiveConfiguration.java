@@ -1,0 +1,146 @@
+package tocsin.server.member.configuration;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.Scopes;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.server.configs.StoredDocuments;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.teams.CompiledDocument;
+import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
+import tocsin.server.teams.TeamSource;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/// Joins the server's files with the rules and routes of teams. Any thread may read it, and one at
+/// a time may change it.
+public final class ActiveConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveConfiguration.class);
+
+    private final TeamConfigs teams;
+
+    /// Stands for a missing section `scopes`, once anything has a scope.
+    private volatile Scopes implied;
+
+    /// The configuration without that of teams.
+    private volatile Configuration files;
+
+    private volatile Configuration current;
+
+    /// Puts a first configuration in force.
+    ///
+    /// @param implied the scopes to assume while `tocsin.yml` has none
+    public ActiveConfiguration(
+            Configuration first, Scopes implied, MemberSettings settings, InstantSource clock) {
+        this.implied = implied;
+        files = first;
+        current = first;
+        ParserOptions syntax = settings.query().syntax();
+        teams =
+                new TeamConfigs(
+                        server(first),
+                        RuleTemplates.checking(expression -> Parser.parse(expression, syntax)),
+                        clock);
+        teams.add(new TeamFileSource(settings.directory().resolve("team-files")));
+        var _ = updateTeams();
+    }
+
+    /// The files that `tocsin.yml` gives to teams.
+    private final class TeamFileSource implements TeamSource {
+        private final Path lastValid;
+
+        TeamFileSource(Path lastValid) {
+            this.lastValid = lastValid;
+        }
+
+        @Override
+        public List<TeamDocument> documents() {
+            return files.teamFiles();
+        }
+
+        @Override
+        public Optional<Path> lastValidFolder() {
+            return Optional.of(lastValid);
+        }
+    }
+
+    private static TeamConfigs.Server server(Configuration files) {
+        return new TeamConfigs.Server(files.routing(), files.rules(), files.own().scopes());
+    }
+
+    /// Replaces the server's files, and returns them with the rules and routes of teams added.
+    public Configuration use(Configuration read) {
+        files = read;
+        return merge(teams.use(server(read)));
+    }
+
+    /// Makes the newest rules and routes of teams current, and returns the result.
+    public Configuration updateTeams() {
+        return merge(teams.update());
+    }
+
+    private Configuration merge(TeamConfigs.InForce added) {
+        for (CompiledDocument each : added.documents()) {
+            // A member without the API must keep tenants apart as its peers do.
+            if (StoredDocuments.isOfTenant(each.document())) {
+                implied = Scopes.implied(Scopes.DEFAULT.label());
+            } else if (!implied.enabled()) {
+                each.document().scope().ifPresent(scope -> implied = Scopes.implied(scope.label()));
+            }
+        }
+        current = files.with(added, scopes());
+        return current;
+    }
+
+    /// Notes the label that scopes have in the web configuration. Its holders are teams, which must
+    /// not inhibit each other even if `tocsin.yml` does not mention them.
+    public void rolesHaveScopes(String label) {
+        if (!implied.enabled()) {
+            implied = Scopes.implied(label);
+            teams.changed();
+        }
+        if (!scopes().label().equals(label)) {
+            LOG.atWarn()
+                    .addKeyValue("web", label)
+                    .addKeyValue("scopes.label", scopes().label())
+                    .log(
+                            "Roles and teams use different labels, so these roles have no limits or"
+                                    + " tenants; set scopes.label");
+        }
+    }
+
+    /// The configuration in force, with that of teams.
+    public Configuration current() {
+        return current;
+    }
+
+    /// The current `alertmanager.yml`, without the routes of teams.
+    public AlertmanagerFile.Read serverRouting() {
+        return files.routing();
+    }
+
+    /// The current `tocsin.yml`.
+    public TocsinFile.Read own() {
+        return current.own();
+    }
+
+    /// The current `scopes`.
+    public Scopes scopes() {
+        Scopes written = files.own().scopes();
+        return written.enabled() ? written : implied;
+    }
+
+    /// The configuration of teams.
+    public TeamConfigs teams() {
+        return teams;
+    }
+}

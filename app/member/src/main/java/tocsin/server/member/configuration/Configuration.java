@@ -1,0 +1,71 @@
+package tocsin.server.member.configuration;
+
+import com.google.common.hash.Hashing;
+
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.Scopes;
+import tocsin.config.TocsinFile;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The parsed configuration at one moment.
+///
+/// @param hash the hash of `alertmanager.yml`, its included files and its variables
+/// @param own `tocsin.yml`
+/// @param ruleEngineYaml the equivalent `prometheus.yml`
+/// @param teamFiles the files that `tocsin.yml` gives to teams
+public record Configuration(
+        long hash,
+        AlertmanagerFile.Read routing,
+        TocsinFile.Read own,
+        List<RuleGroupSpec> rules,
+        String ruleEngineYaml,
+        List<TeamDocument> teamFiles) {
+    /// Copies the lists.
+    public Configuration {
+        rules = List.copyOf(rules);
+        teamFiles = List.copyOf(teamFiles);
+    }
+
+    /// 48 bits of a text's digest, so that it fits a gauge.
+    public static long hash(String text) {
+        byte[] digest = Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asBytes();
+        return ByteBuffer.wrap(digest).getLong() >>> Short.SIZE;
+    }
+
+    /// Adds the rules and routes of teams.
+    Configuration with(TeamConfigs.InForce teams, Scopes scopes) {
+        String routes =
+                teams.documents().stream()
+                        .filter(each -> each.routing().isPresent())
+                        .map(each ->
+                                each.document().name()
+                                        + each.document().scope()
+                                        + each.document().text()
+                                        + new TreeMap<>(each.document().templates()))
+                        .collect(Collectors.joining());
+        return new Configuration(
+                routes.isEmpty() ? hash : hash(hash + routes),
+                routing.withFragments(teams.fragments(), scopes),
+                own,
+                Stream.concat(rules.stream(), teams.groups().stream()).toList(),
+                ruleEngineYaml,
+                teamFiles);
+    }
+
+    /// Whether alerts are routed and inhibited as in another configuration.
+    public boolean routesLike(Configuration other) {
+        return hash == other.hash
+                && routing.pipeline()
+                        .inhibitRules()
+                        .equals(other.routing.pipeline().inhibitRules());
+    }
+}

@@ -1,0 +1,11 @@
+package tocsin.server.member.environment;
+
+import tocsin.mesh.LogStores;
+
+import java.util.Optional;
+
+/// The logs of a member's replicated maps.
+public interface MapLogs extends LogStores {
+    /// The error that keeps a log from being written, if any. Thread-safe.
+    Optional<String> error();
+}

@@ -1,0 +1,35 @@
+package tocsin.server.member.environment;
+
+import tocsin.alert.Alert;
+import tocsin.config.AlertmanagerFile;
+import tocsin.history.History;
+import tocsin.loop.EventLoop;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.rules.AlertSink;
+import tocsin.server.shadow.AlertmanagerClient;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// The programs that a member sends to.
+public interface Outputs {
+    /// The configuration that the pipeline runs for these routes, with the notifiers to call.
+    PipelineConfig notifiers(AlertmanagerFile.Read routing);
+
+    /// The external Alertmanagers, which get the alerts of rules before any relabelling.
+    AlertSink alertmanagers();
+
+    /// Connects to the Alertmanager that shadow mode follows.
+    AlertmanagerClient shadowedAlertmanager() throws StartException;
+
+    /// A history that also shows its new events to tracing and the event recorder.
+    History observing(History history);
+
+    /// Lets the event recorder see a new pipeline.
+    void attach(EventLoop loop, AlertPipeline pipeline);
+
+    /// Runs a write of alerts to the pipeline, which tracing may record.
+    <T> CompletableFuture<T> ingest(List<Alert> alerts, Supplier<CompletableFuture<T>> store);
+}

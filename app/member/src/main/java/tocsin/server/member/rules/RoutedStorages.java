@@ -1,0 +1,183 @@
+package tocsin.server.member.rules;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.Storages;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.config.rules.TemplateQueries;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.source.ArrivalListener;
+import tocsin.rules.Expression;
+import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink;
+import tocsin.rules.TemplateExpander;
+import tocsin.rules.promql.EmbeddedStoreExpressions;
+import tocsin.server.member.samples.QueryPart;
+import tocsin.server.member.samples.StorePart;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// The storages by name, and which rule group uses which.
+public final class RoutedStorages {
+    private static final Logger LOG = LoggerFactory.getLogger(RoutedStorages.class);
+    private static final Set<String> ALERT_SERIES = Set.of("ALERTS", "ALERTS_FOR_STATE");
+
+    private final Supplier<TocsinFile.Read> own;
+    private final String externalUrl;
+    private final Served embedded;
+    private volatile Routes routes;
+    private volatile Map<String, Set<String>> recordedNames = Map.of();
+
+    private record Routes(Storages storages, Map<String, Served> byName) {
+        Served named(String name) {
+            return Optional.ofNullable(byName.get(name))
+                    .orElseThrow(() -> new IllegalStateException("no storage " + name));
+        }
+    }
+
+    /// A storage's query, write and template interfaces for rules.
+    public record Served(Expressions expressions, SampleSink samples, TemplateExpander templates) {}
+
+    /// Starts with the embedded store alone.
+    ///
+    /// @param own the current `tocsin.yml`
+    public RoutedStorages(
+            StorePart store, QueryPart queries, Supplier<TocsinFile.Read> own, String externalUrl) {
+        this.own = own;
+        this.externalUrl = externalUrl;
+        Engine engine = queries.forRules(store.store());
+        embedded =
+                new Served(
+                        new EmbeddedStoreExpressions(
+                                engine,
+                                () ->
+                                        own.get()
+                                                .evaluation()
+                                                .operation()
+                                                .lateDataTolerance()
+                                                .orElse(engine.lookback())),
+                        store.own(),
+                        templatesOver(TemplateQueries.of(engine)));
+        routes = new Routes(Storages.NONE, Map.of(Storages.LOCAL, embedded));
+    }
+
+    /// The templates of rules whose function `query` reads from here.
+    public TemplateExpander templatesOver(TemplateQueries queries) {
+        return new RuleTemplates(queries, externalUrl, () -> own.get().externalLabels());
+    }
+
+    /// Replaces the storages. Groups whose `Served` instance changed switch to it at the next rule
+    /// update.
+    ///
+    /// @param external an entry for every storage but the embedded store
+    public void use(Storages storages, Map<String, Served> external) {
+        var byName = new TreeMap<>(external);
+        byName.put(Storages.LOCAL, embedded);
+        routes = new Routes(storages, byName);
+    }
+
+    /// Records which metrics the rules of each storage write.
+    public void rulesLoaded(List<RuleGroupSpec> groups) {
+        Storages storages = routes.storages();
+        var names = new HashMap<String, Set<String>>();
+        for (RuleGroupSpec group : groups) {
+            Set<String> written =
+                    names.computeIfAbsent(
+                            storages.of(group.file(), group.name()),
+                            _ -> new HashSet<>(ALERT_SERIES));
+            group.rules().stream()
+                    .filter(RuleSpec.Recording.class::isInstance)
+                    .forEach(rule -> written.add(rule.name()));
+        }
+        recordedNames = names;
+        storages.all().forEach(this::warnIfResultsAreInvisible);
+    }
+
+    private void warnIfResultsAreInvisible(Storages.Storage storage) {
+        if (storage.source() instanceof Storages.Source.Query
+                && storage.write().isEmpty()
+                && !ALERT_SERIES.containsAll(recordedNames(storage.name()))) {
+            LOG.atWarn()
+                    .addKeyValue("storage", storage.name())
+                    .log(
+                            "Rules on this query storage cannot read the series that they record;"
+                                    + " add a write section to send them there");
+        }
+    }
+
+    /// The metric names that the rules of a storage write.
+    public Set<String> recordedNames(String storage) {
+        return recordedNames.getOrDefault(storage, Set.of());
+    }
+
+    private Served serving(RuleGroupSpec group) {
+        Routes now = routes;
+        return now.named(now.storages().of(group.file(), group.name()));
+    }
+
+    private Served common() {
+        Routes now = routes;
+        return now.named(now.storages().rules());
+    }
+
+    /// Each group's expressions.
+    public Expressions expressions() {
+        return new Expressions() {
+            @Override
+            public Expression compile(String text) {
+                return common().expressions().compile(text);
+            }
+
+            @Override
+            public void watch(ArrivalListener listener) {
+                routes.byName().values().forEach(served -> served.expressions().watch(listener));
+            }
+
+            @Override
+            public Expressions expressionsOf(RuleGroupSpec group) {
+                return serving(group).expressions().expressionsOf(group);
+            }
+        };
+    }
+
+    /// Where each group's results go.
+    public SampleSink samples() {
+        return new SampleSink() {
+            @Override
+            public List<Refused> append(List<Sample> samples) {
+                return common().samples().append(samples);
+            }
+
+            @Override
+            public SampleSink sinkOf(RuleGroupSpec group) {
+                return serving(group).samples().sinkOf(group);
+            }
+        };
+    }
+
+    /// Each group's templates.
+    public TemplateExpander templates() {
+        return new TemplateExpander() {
+            @Override
+            public String expand(String text, Data data) {
+                return common().templates().expand(text, data);
+            }
+
+            @Override
+            public TemplateExpander templatesOf(RuleGroupSpec group) {
+                return serving(group).templates().templatesOf(group);
+            }
+        };
+    }
+}

@@ -1,0 +1,96 @@
+package tocsin.server.member.rules;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alert.Alert;
+import tocsin.alertmanagers.Alertmanagers;
+import tocsin.config.TocsinFile;
+import tocsin.labels.Labels;
+import tocsin.relabel.RelabelRule;
+import tocsin.rules.AlertSink;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.environment.Outputs;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
+public final class RuleAlertSink implements AlertSink {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleAlertSink.class);
+
+    private final PipelinePart pipeline;
+    private final Supplier<TocsinFile.Read> own;
+    private final Outputs outputs;
+    private final RuleAlertQueue queue;
+
+    /// @param own the current `tocsin.yml`
+    public RuleAlertSink(PipelinePart pipeline, Supplier<TocsinFile.Read> own, Outputs outputs) {
+        this.pipeline = pipeline;
+        this.own = own;
+        this.outputs = outputs;
+        this.queue =
+                new RuleAlertQueue(
+                        pipeline.loop(),
+                        alerts -> put(alerts, pipeline.pipeline()::putFromRules),
+                        incidents -> put(incidents, pipeline.pipeline()::putMissed));
+    }
+
+    @Override
+    public void accept(List<Alert> alerts) {
+        outputs.alertmanagers().accept(alerts);
+        if (own.get().outgoing().alerting().ownPipeline()) {
+            hand(labelled(own.get(), alerts));
+        }
+    }
+
+    /// Rules pass a missed incident only once, so a full loop must not reject it.
+    @Override
+    public void acceptMissed(List<Alert> incidents) {
+        outputs.alertmanagers().acceptMissed(incidents);
+        if (own.get().outgoing().alerting().ownPipeline()) {
+            List<Alert> labelled = labelled(own.get(), incidents);
+            pipeline.loop().surely(() -> queue.addMissed(labelled));
+        }
+    }
+
+    /// Adds the external labels and applies `alert_relabel_configs`, as for external Alertmanagers.
+    public static List<Alert> labelled(TocsinFile.Read own, List<Alert> alerts) {
+        Labels external = own.externalLabels();
+        List<RelabelRule> rules = own.outgoing().alerting().relabel();
+        if (external.isEmpty() && rules.isEmpty()) {
+            return alerts;
+        }
+        return alerts.stream()
+                .flatMap(alert ->
+                        RelabelRule.apply(rules, Alertmanagers.full(alert, external))
+                                .filter(labels -> !labels.isEmpty())
+                                .map(alert::labelled)
+                                .stream())
+                .toList();
+    }
+
+    /// Alerts that the pipeline rejects are sent again after the resend delay.
+    private void hand(List<Alert> alerts) {
+        try {
+            pipeline.loop().execute(() -> queue.add(alerts));
+        } catch (RejectedExecutionException e) {
+            LOG.atWarn()
+                    .addKeyValue("alerts", alerts.size())
+                    .log("Alert pipeline is full; rule alerts will be sent after the resend delay");
+        }
+    }
+
+    /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.
+    private CompletableFuture<Integer> put(
+            List<Alert> alerts, Function<List<Alert>, CompletableFuture<Integer>> store) {
+        return outputs.ingest(alerts, () -> store.apply(alerts))
+                .exceptionally(failure -> {
+                    LOG.atWarn().addKeyValue("err", failure).log("Persisting rule alerts failed");
+                    return 0;
+                });
+    }
+}

@@ -1,0 +1,180 @@
+package tocsin.server.member.rules;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.cluster.ClusterView;
+import tocsin.cluster.RendezvousHash;
+import tocsin.config.TocsinFile;
+import tocsin.loop.EventLoop;
+import tocsin.quota.Quotas;
+import tocsin.rules.AlertSink;
+import tocsin.rules.GroupOwnership;
+import tocsin.rules.InheritedTimer;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleManager;
+import tocsin.rules.RuleMemberView;
+import tocsin.rules.RuleMetrics;
+import tocsin.rules.RuleSettings;
+import tocsin.rules.SampleCoverage;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.Work;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+
+/// Wires the rule manager and its event loop.
+public final class RulesPart {
+    private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
+    private static final int LOOP_LIMIT = 100_000;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+
+    private final RuleManager rules;
+    private final RoutedStorages storages;
+    private final String externalUrl;
+
+    private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
+        this.storages = storages;
+        this.rules = rules;
+        this.externalUrl = externalUrl;
+    }
+
+    /// The components that rules use.
+    public record Joined(
+            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
+
+    /// Opens the manager without rules; [#use(Configuration)] starts them.
+    public static RulesPart open(
+            Joined with, TocsinFile.Read own, String externalUrl, Environment environment) {
+        Executor io = environment.executor("rule", Work.EVALUATIONS);
+        EventLoop loop = environment.loop("rules", LOOP_LIMIT);
+        ClusterView cluster = with.mesh().cluster(loop);
+        RuleManager rules =
+                RuleManager.open(
+                                new RuleManager.Surroundings(
+                                        loop,
+                                        io,
+                                        with.mesh().replication(),
+                                        with.storages().expressions(),
+                                        with.storages().samples(),
+                                        with.alerts(),
+                                        with.storages().templates(),
+                                        new ByRank(cluster),
+                                        new RuleMetrics(environment.registry())),
+                                settings(own, externalUrl),
+                                with.coverage(),
+                                environment.memory())
+                        .join();
+        environment.opened("rules", () -> drain(rules, environment));
+        return new RulesPart(rules, with.storages(), externalUrl);
+    }
+
+    private static void drain(RuleManager rules, Environment environment)
+            throws InterruptedException, ExecutionException {
+        CompletableFuture<?> drained = rules.drain();
+        if (environment.await(drained, DRAIN_TIMEOUT)) {
+            drained.get();
+        } else {
+            LOG.atWarn()
+                    .addKeyValue("timeout", DRAIN_TIMEOUT)
+                    .log("Rule evaluations are still running at shutdown");
+        }
+    }
+
+    /// The global rule settings from `tocsin.yml`.
+    public static RuleSettings settings(TocsinFile.Read own, String externalUrl) {
+        TocsinFile.Evaluation evaluation = own.evaluation();
+        return new RuleSettings(
+                evaluation.interval(),
+                evaluation.queryOffset(),
+                evaluation.resendDelay(),
+                externalUrl,
+                own.externalLabels(),
+                evaluation.operation());
+    }
+
+    /// Ranks members by rendezvous hash.
+    private record ByRank(ClusterView cluster) implements GroupOwnership {
+        @Override
+        public String self() {
+            return cluster.self();
+        }
+
+        @Override
+        public List<String> order(String group) {
+            return RendezvousHash.order(cluster.live(), cluster.self(), group);
+        }
+
+        @Override
+        public boolean isInformed() {
+            return cluster.isInformed();
+        }
+
+        @Override
+        public boolean isInMajority() {
+            return cluster.isInMajority();
+        }
+
+        @Override
+        public void watch(Runnable listener) {
+            cluster.watch(listener);
+        }
+    }
+
+    /// Applies the loaded rule groups and settings.
+    public void use(Configuration loaded) {
+        storages.rulesLoaded(loaded.rules());
+        rules.routingLoaded(loaded.hash());
+        Predicate<RuleGroupSpec> shadow =
+                group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
+        rules.update(loaded.rules(), settings(loaded.own(), externalUrl), shadow).join();
+    }
+
+    /// Replaces the `for` timers that are to be continued from another rule engine.
+    public void inherit(List<InheritedTimer> timers) {
+        rules.inherit(timers);
+    }
+
+    /// The keys of the groups in each dependency cycle.
+    public List<List<String>> cycles() throws InterruptedException {
+        return await(rules.cycles());
+    }
+
+    /// The configuration and sample coverage of each live member.
+    public List<RuleMemberView> members() {
+        return rules.members().join();
+    }
+
+    public void limit(Quotas quotas) {
+        rules.limit(quotas);
+    }
+
+    public Map<String, Long> runningByTeam() throws InterruptedException {
+        return await(rules.runningByTeam());
+    }
+
+    /// The current state of all groups.
+    public List<RuleGroupView> groups() throws InterruptedException {
+        return await(rules.groups());
+    }
+
+    private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("reading rule state failed", e);
+        }
+    }
+
+    public RoutedStorages storages() {
+        return storages;
+    }
+}

@@ -1,0 +1,52 @@
+package tocsin.server.member.samples;
+
+import tocsin.durable.NewerFormatException;
+import tocsin.loop.EventLoop;
+import tocsin.rules.SampleSink;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.storage.ingest.Metadata;
+import tocsin.storage.local.Housekeeping;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+
+import java.io.IOException;
+import java.util.concurrent.Executor;
+
+/// The embedded store, and the loop that schedules its maintenance.
+///
+/// @param metadata the descriptions of metrics that senders gave
+/// @param io runs the store's blocking work
+public record StorePart(LocalStore store, Metadata metadata, EventLoop loop, Executor io) {
+    private static final int LOOP_LIMIT = 1_000;
+
+    /// Opens the store and replays its WAL.
+    public static StorePart open(StoreSettings settings, Environment environment)
+            throws StartException {
+        LocalStore store;
+        try {
+            store =
+                    environment.opened(
+                            "store",
+                            LocalStore.openChecked(
+                                    settings,
+                                    environment.registry(),
+                                    environment.random(),
+                                    environment.memory()));
+        } catch (NewerFormatException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new StartException("cannot open the store in " + settings.folder() + ": " + e, e);
+        }
+        EventLoop loop = environment.loop("store", LOOP_LIMIT);
+        Executor io = environment.executor("store", Work.IO);
+        environment.opened("housekeeping", Housekeeping.start(store, loop, io));
+        return new StorePart(store, new Metadata(environment.memory()), loop, io);
+    }
+
+    /// The sink for rule results.
+    public SampleSink own() {
+        return store.own(loop::now);
+    }
+}

@@ -1,0 +1,208 @@
+package tocsin.server.adapters;
+
+import tocsin.alert.Alert;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.files.TextFiles;
+import tocsin.labels.Scope;
+import tocsin.metering.internal.RequestMemory;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.RuleFile;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSettings;
+import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.cli.rules.ReplayStorages;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.ScopedExplainSource;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.rules.RulesPart;
+import tocsin.server.reload.ConfigReader;
+import tocsin.server.replay.Recording;
+import tocsin.server.replay.ReplayRun.Change;
+import tocsin.server.replay.ReplayRun.Input;
+import tocsin.server.replay.Replays.ReplayRequest;
+import tocsin.server.replay.Replays.Rules;
+import tocsin.server.teams.CompiledDocument;
+import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Problems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Builds replays of the running or a submitted configuration over this member's storages. A
+/// request with a scope replays only its own rules, alerts and series.
+///
+/// @param relabel applies external labels and relabelling to the alerts of rules
+/// @param externalUrl for links in alerts
+public record MemberReplayFactory(
+        ActiveConfiguration config,
+        ConfigReader reader,
+        Engine.Limits limits,
+        Supplier<ReplayStorages> storages,
+        ExplainSource all,
+        UnaryOperator<List<Alert>> relabel,
+        String externalUrl)
+        implements ReplayResource.ReplayFactory {
+    @Override
+    public ReplayRequest of(
+            ReplayResource.ReplayRange range, Optional<Rules> rules, Optional<String> routing)
+            throws InterruptedException {
+        Configuration now = config.current();
+        RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
+        PipelineConfig runs = now.routing().pipeline();
+        Optional<Scope> scope = RequestScope.current();
+        List<RuleGroupSpec> running = running();
+        ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
+        var before = new Change(running, settings, Optional.of(runs));
+        long chargedBefore = RequestMemory.charged();
+        List<RuleGroupSpec> groups =
+                rules.map(text -> groups(text, running, scope)).orElse(running);
+        Optional<SubmittedRouting> submitted =
+                routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
+        PipelineConfig routes =
+                submitted.map(read -> read.pipeline().with(runs.outbox())).orElse(runs);
+        var options =
+                new EngineOptions(
+                        ParserOptions.SERVER,
+                        EngineOptions.SERVER.lookback(),
+                        settings::interval,
+                        false,
+                        false,
+                        false);
+        var recording =
+                new Recording(
+                        recorded.history(),
+                        Recording.alertNames(running, groups),
+                        Optional.of(recorded::alerts),
+                        relabel,
+                        recorded.synchronize());
+        var input =
+                new Input(
+                        storages.get()
+                                .open(Stream.concat(running.stream(), groups.stream()).toList()),
+                        recording,
+                        range.from(),
+                        range.to(),
+                        range.night(),
+                        options,
+                        limits,
+                        System::nanoTime);
+        return new ReplayRequest(
+                input,
+                new Change(groups, settings, Optional.of(routes)),
+                range.compares() ? Optional.of(before) : Optional.empty(),
+                rules,
+                submitted.map(SubmittedRouting::printed),
+                RequestMemory.charged() - chargedBefore,
+                scope);
+    }
+
+    /// The loaded groups in the request's scope.
+    private List<RuleGroupSpec> running() {
+        Optional<Scope> scope = RequestScope.current();
+        return config.current().rules().stream().filter(group -> group.isWithin(scope)).toList();
+    }
+
+    /// Submitted rules are as confined as the file that they replace, or else as their sender.
+    private static Optional<Scope> scopeOf(
+            Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender) {
+        List<Optional<Scope>> replaced =
+                now.stream()
+                        .filter(group -> rules.file().equals(Optional.of(group.file())))
+                        .map(RuleGroupSpec::scope)
+                        .distinct()
+                        .toList();
+        Optional<Scope> scope = replaced.size() == 1 ? replaced.getFirst() : sender;
+        if (replaced.size() > 1 || scope.filter(own -> own.onlyValue().isEmpty()).isPresent()) {
+            throw new IllegalArgumentException(
+                    "file: rules belong to one team, so name a loaded file of one team");
+        }
+        return scope;
+    }
+
+    /// The submitted groups, and those of the files that they do not replace.
+    private List<RuleGroupSpec> groups(
+            Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender) {
+        Optional<Scope> scope = scopeOf(rules, now, sender);
+        var problems = new Problems();
+        var groups = new ArrayList<RuleGroupSpec>();
+        rules.file()
+                .ifPresent(file ->
+                        now.stream()
+                                .filter(each -> !each.file().equals(file))
+                                .forEach(groups::add));
+        groups.addAll(
+                RuleFile.read(
+                                rules.file().orElse("rules"),
+                                rules.text(),
+                                RuleTemplates.checking(reader::check),
+                                problems)
+                        .stream()
+                        .map(group -> scope.map(group::confinedTo).orElse(group))
+                        .toList());
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(problems.report().strip());
+        }
+        return groups;
+    }
+
+    @Override
+    public List<String> files() {
+        return running().stream().map(RuleGroupSpec::file).distinct().sorted().toList();
+    }
+
+    @Override
+    public Optional<String> fileOf(String alertName) {
+        return running().stream()
+                .filter(group ->
+                        group.rules().stream().anyMatch(rule -> rule.name().equals(alertName)))
+                .map(RuleGroupSpec::file)
+                .findFirst();
+    }
+
+    @Override
+    public String text(String file) {
+        if (!files().contains(file)) {
+            throw new IllegalArgumentException("no rule file " + file + " is loaded");
+        }
+        Optional<Scope> scope = RequestScope.current();
+        List<TeamDocument> documents =
+                config.teams().inForce().documents().stream()
+                        .filter(each ->
+                                each.groups().stream()
+                                        .anyMatch(group ->
+                                                group.file().equals(file) && group.isWithin(scope)))
+                        .map(CompiledDocument::document)
+                        .toList();
+        // A team's rules need not be in a file of that name.
+        if (!documents.isEmpty() || scope.isPresent()) {
+            return asRuleFile(documents);
+        }
+        try {
+            return TextFiles.read(Path.of(file));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String asRuleFile(List<TeamDocument> documents) {
+        if (documents.size() == 1 && documents.getFirst().kind() == TeamDocument.Kind.RULE_FILE) {
+            return documents.getFirst().text();
+        }
+        return documents.stream()
+                .filter(each -> each.kind() == TeamDocument.Kind.RULE_GROUP)
+                .map(each -> "  -\n" + each.text().replaceFirst("(?m)^---\\R", "").indent(4))
+                .collect(Collectors.joining("", "groups:\n", ""));
+    }
+}

@@ -1,0 +1,111 @@
+package tocsin.server.adapters;
+
+import tocsin.metering.internal.RequestMemory;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
+import tocsin.server.api.prometheus.MetadataSource;
+import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
+import tocsin.server.explain.RuleSource;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.replay.Recording;
+import tocsin.server.replay.ReplayRun.Change;
+import tocsin.server.replay.ReplayRun.Input;
+import tocsin.server.replay.Replays.ReplayRequest;
+import tocsin.server.rulecheck.AlertRouting;
+import tocsin.server.rulecheck.CheckTarget;
+import tocsin.server.rulecheck.RuleChecker;
+import tocsin.server.ui.editor.Trials;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks and replays the editor's drafts, with this member's storages and routing.
+public record MemberTrials(
+        ActiveConfiguration config,
+        RuleSource data,
+        MetadataSource metadata,
+        MemberReplayFactory replays)
+        implements Trials {
+    @Override
+    public RuleChecker checker(RuleGroupSpec group) {
+        Instant now = Instant.now();
+        Map<String, List<MetadataSource.Description>> described = metadata.all();
+        var target =
+                new CheckTarget() {
+                    @Override
+                    public List<RuleSource.Value> query(String expression) {
+                        return data.query(group, expression, now);
+                    }
+
+                    @Override
+                    public Set<String> types(String metric) {
+                        return described.getOrDefault(metric, List.of()).stream()
+                                .map(MetadataSource.Description::type)
+                                .collect(Collectors.toSet());
+                    }
+                };
+        return new RuleChecker(
+                target,
+                data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
+                group.rules().stream()
+                        .filter(RuleSpec.Recording.class::isInstance)
+                        .map(RuleSpec::name)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static AlertRouting routing(Configuration loaded) {
+        PipelineConfig pipeline = loaded.routing().pipeline();
+        return new AlertRouting(
+                pipeline.route(),
+                pipeline.receivers().stream()
+                        .filter(each -> each.integrations().isEmpty())
+                        .map(Receiver::name)
+                        .collect(Collectors.toSet()),
+                loaded.own().externalLabels(),
+                loaded.own().outgoing().alerting().relabel());
+    }
+
+    /// Only this group is evaluated. The alerts of all others come from the history, which is much
+    /// faster, and they still inhibit and share notifications.
+    @Override
+    public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
+            throws InterruptedException {
+        ReplayRequest running = replays.of(range, Optional.empty(), Optional.empty());
+        Input all = running.input();
+        Recording recorded = all.recording();
+        var input =
+                new Input(
+                        replays.storages()
+                                .get()
+                                .open(Stream.concat(stored.stream(), Stream.of(draft)).toList()),
+                        new Recording(
+                                recorded.history(),
+                                Recording.alertNames(stored, List.of(draft)),
+                                recorded.stored(),
+                                recorded.relabel(),
+                                recorded.warnings()),
+                        all.from(),
+                        all.to(),
+                        all.night(),
+                        all.options(),
+                        all.limits(),
+                        all.nanos());
+        Change now = running.after();
+        return new ReplayRequest(
+                input,
+                new Change(List.of(draft), now.settings(), now.routing()),
+                Optional.of(new Change(stored, now.settings(), now.routing())),
+                Optional.empty(),
+                Optional.empty(),
+                RequestMemory.charged(),
+                running.scope());
+    }
+}

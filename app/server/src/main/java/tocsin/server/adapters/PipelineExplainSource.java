@@ -1,0 +1,85 @@
+package tocsin.server.adapters;
+
+import tocsin.alert.Alert;
+import tocsin.history.Event;
+import tocsin.history.EventStore;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryPool;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.Explanation;
+import tocsin.routing.Route;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.cluster.MeshPart;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Reads the pipeline on its loop, and the history on the caller's thread.
+public record PipelineExplainSource(PipelinePart part, HistoryPart cluster, MemoryPool memory)
+        implements ExplainSource {
+    private <T> T ask(Function<AlertPipeline, T> question) {
+        return part.loop().ask(() -> question.apply(part.pipeline())).join();
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public EventStore history() {
+        return cluster.store();
+    }
+
+    @Override
+    public List<String> synchronize() throws InterruptedException {
+        return cluster.synchronize();
+    }
+
+    @Override
+    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
+        return ask(pipeline -> pipeline.explain(alert, events));
+    }
+
+    @Override
+    public List<Alert> alerts() {
+        return ask(pipeline -> pipeline.views().all());
+    }
+
+    @Override
+    public List<Labels> labels(Set<Fingerprint> alerts) {
+        return ask(pipeline ->
+                alerts.stream()
+                        .flatMap(id -> pipeline.views().alert(id).stream())
+                        .map(view -> view.alert().labels())
+                        .toList());
+    }
+
+    @Override
+    public List<Route> routes(Labels alert) {
+        return part.config().pipeline().route().match(alert);
+    }
+
+    @Override
+    public boolean limitsGroups() {
+        return part.pipeline().groupLimit() > 0;
+    }
+
+    @Override
+    public boolean isLive(String member) {
+        MeshPart mesh = cluster.mesh();
+        return member.equals(mesh.self())
+                || mesh.peers().stream().anyMatch(peer -> peer.name().equals(member));
+    }
+
+    @Override
+    public boolean discards(String receiver) {
+        return part.config().pipeline().receivers().stream()
+                .anyMatch(each -> each.name().equals(receiver) && each.integrations().isEmpty());
+    }
+}

@@ -1,0 +1,159 @@
+package tocsin.server.environment;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.cluster.PeerChannel;
+import tocsin.mesh.Links;
+import tocsin.mesh.atomix.AtomixLinks;
+import tocsin.mesh.atomix.AtomixSettings;
+import tocsin.mesh.atomix.MeshException;
+import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Lane;
+import tocsin.ports.FreePort;
+import tocsin.server.flags.HostPort;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.environment.Connection;
+import tocsin.server.member.environment.StartException;
+
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// The connection to a member's peers, over Atomix.
+record MeshConnection(Links links, Optional<String> address) implements Connection {
+    private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
+
+    /// Joins the cluster, unless clustering is off.
+    static MeshConnection open(
+            Options.Cluster cluster,
+            DataDirectory home,
+            Set<String> capabilities,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry)
+            throws StartException, InterruptedException {
+        String name = cluster.name().orElse(home.name());
+        Optional<AtomixSettings> settings = settings(cluster, name, home);
+        Links links =
+                settings.isPresent()
+                        ? lifecycle.opened(
+                                "links", join(refusals(registry), settings.get(), capabilities))
+                        : new LoneLinks(name);
+        return new MeshConnection(
+                links,
+                settings.map(AtomixSettings::advertise)
+                        .map(own -> new HostPort(own.getHostString(), own.getPort()).toString()));
+    }
+
+    @Override
+    public Optional<PeerChannel> channel(String capability, Lane lane) {
+        return links instanceof AtomixLinks cluster
+                ? Optional.of(cluster.channel(capability, lane))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean isConnected(String peer) {
+        return links instanceof AtomixLinks cluster && cluster.isConnected(peer);
+    }
+
+    private static InetSocketAddress listen(HostPort wanted) throws StartException {
+        int port = wanted.port() == 0 ? freePort() : wanted.port();
+        String host = wanted.isEveryInterface() ? "0.0.0.0" : wanted.host();
+        var address = new InetSocketAddress(host, port);
+        if (address.isUnresolved()) {
+            throw new StartException("--cluster.listen-address: no address for host " + host);
+        }
+        return address;
+    }
+
+    private static int freePort() throws StartException {
+        try {
+            return FreePort.find();
+        } catch (UncheckedIOException e) {
+            throw new StartException("--cluster.listen-address: " + e.getMessage(), e);
+        }
+    }
+
+    private static InetSocketAddress advertise(Options.Cluster cluster, InetSocketAddress listen)
+            throws StartException {
+        int port =
+                cluster.advertise()
+                        .map(HostPort::port)
+                        .filter(named -> named != 0)
+                        .orElse(listen.getPort());
+        Optional<String> host =
+                cluster.advertise().map(HostPort::host).filter(named -> !named.isEmpty());
+        if (host.isPresent()) {
+            return new InetSocketAddress(host.get(), port);
+        }
+        if (!listen.getAddress().isAnyLocalAddress()) {
+            return new InetSocketAddress(listen.getAddress(), port);
+        }
+        Optional<InetAddress> found = PrivateAddress.find(cluster.security().publicAddress());
+        if (found.isEmpty() && !cluster.peers().isEmpty()) {
+            throw new StartException(
+                    "no private IP found, explicit advertise addr not provided:"
+                            + " name one with --cluster.advertise-address");
+        }
+        return new InetSocketAddress(found.orElse(InetAddress.getLoopbackAddress()), port);
+    }
+
+    /// Empty if clustering is off.
+    private static Optional<AtomixSettings> settings(
+            Options.Cluster cluster, String name, DataDirectory home) throws StartException {
+        if (cluster.listen().isEmpty()) {
+            return Optional.empty();
+        }
+        InetSocketAddress listen = listen(cluster.listen().get());
+        InetSocketAddress advertise = advertise(cluster, listen);
+        Options.Timing timing = cluster.timing();
+        var settings =
+                new AtomixSettings(
+                        name,
+                        cluster.label(),
+                        listen,
+                        advertise,
+                        home.movedTo(advertise.getHostString() + ":" + advertise.getPort()),
+                        cluster.peers(),
+                        new SwimTiming(
+                                timing.probeInterval(),
+                                timing.probeTimeout(),
+                                timing.gossipInterval(),
+                                timing.pushPullInterval(),
+                                timing.reconnectInterval(),
+                                timing.reconnectTimeout()),
+                        LOOK_UP_EVERY,
+                        timing.resolveTimeout(),
+                        timing.tcpTimeout(),
+                        MeshTrust.of(cluster.security(), listen.getAddress()));
+        return Optional.of(settings);
+    }
+
+    private static Consumer<String> refusals(PrometheusRegistry registry) {
+        Counter refused =
+                Counter.builder()
+                        .name("tocsin_mesh_wire_refused_total")
+                        .help("Mesh connections and messages that were rejected or dropped.")
+                        .labelNames("reason")
+                        .register(registry);
+        // Exported from the start, so that an alert on its increase sees the first rejection.
+        refused.initLabelValues("version");
+        return reason -> refused.labelValues(reason).inc();
+    }
+
+    private static AtomixLinks join(
+            Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
+            throws StartException, InterruptedException {
+        try {
+            return AtomixLinks.join(refusals, settings, capabilities);
+        } catch (MeshException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package tocsin.server.environment;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.history.History;
+import tocsin.loop.BlockingScheduler;
+import tocsin.loop.EventLoop;
+import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.environment.Connection;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MapLogs;
+import tocsin.server.member.environment.Outputs;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.server.metrics.ClusterMetrics;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/// The real environment: this process's threads and clock, its sockets and its data directory.
+public final class ProcessEnvironment implements Environment {
+    private final Options options;
+    private final DataDirectory home;
+    private final Lifecycle lifecycle;
+    private final PrometheusRegistry registry;
+    private final Outputs outputs;
+    private final MemoryBudget memory;
+    private final ClusterMetrics clusterMetrics;
+    private final RandomGenerator random = new SecureRandom();
+    private final BooleanSupplier heapIsFull = HeapPressure.ofThisProcess();
+    private final Runnable trimHeap = HeapTrimmer.ofThisProcess();
+    private volatile @Nullable Connection connection;
+    private volatile @Nullable StoredHistory history;
+
+    /// An environment whose components close with `lifecycle`.
+    public ProcessEnvironment(
+            Options options,
+            DataDirectory home,
+            MemoryBudget memory,
+            Outputs outputs,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry) {
+        this.options = options;
+        this.home = home;
+        this.memory = memory;
+        this.outputs = outputs;
+        this.lifecycle = lifecycle;
+        this.registry = registry;
+        clusterMetrics = new ClusterMetrics(registry);
+    }
+
+    @Override
+    public <T extends AutoCloseable> T opened(String name, T component) {
+        return lifecycle.opened(name, component);
+    }
+
+    @Override
+    public InstantSource clock() {
+        return InstantSource.system();
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public EventLoop loop(String name, int limit) {
+        return opened(name + " loop", new LoopThread(name, limit));
+    }
+
+    /// Work that computes for long gets platform threads, which are preempted. On virtual threads,
+    /// it would occupy the carriers that alert posts and notifications need.
+    @Override
+    public Executor executor(String name, Work work) {
+        ExecutorService threads =
+                switch (work) {
+                    case NOTIFICATIONS, IO ->
+                            Executors.newThreadPerTaskExecutor(
+                                    Thread.ofVirtual().name(name + "-", 0).factory());
+                    case EVALUATIONS, CONFIGURATION ->
+                            Executors.newCachedThreadPool(
+                                    Thread.ofPlatform().daemon().name(name + "-", 0).factory());
+                };
+        AutoCloseable stop =
+                switch (work) {
+                    case NOTIFICATIONS, CONFIGURATION -> threads::shutdownNow;
+                    case IO, EVALUATIONS -> threads;
+                };
+        opened(name + " threads", stop);
+        return threads;
+    }
+
+    @Override
+    public BlockingScheduler scheduler(String name) {
+        return BlockingScheduler.onPlatformThreads(name + "-");
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> event, Duration timeout) throws InterruptedException {
+        try {
+            event.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | CancellationException | TimeoutException _) {
+            return event.isDone();
+        }
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public UUID newId() {
+        return UUID.randomUUID();
+    }
+
+    @Override
+    public PrometheusRegistry registry() {
+        return registry;
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    @Override
+    public long maxHeap() {
+        return Runtime.getRuntime().maxMemory();
+    }
+
+    @Override
+    public boolean isHeapFull() {
+        trimHeap.run();
+        return heapIsFull.getAsBoolean();
+    }
+
+    @Override
+    public Connection join(Set<String> capabilities) throws StartException, InterruptedException {
+        var joined =
+                MeshConnection.open(options.cluster(), home, capabilities, lifecycle, registry);
+        clusterMetrics.members(joined.links(), joined.address().isPresent());
+        connection = joined;
+        return joined;
+    }
+
+    @Override
+    public MapLogs openLogs() throws StartException {
+        return new DiskLogs(home, lifecycle, clusterMetrics);
+    }
+
+    @Override
+    public History openHistory() throws StartException {
+        var opened =
+                StoredHistory.open(
+                        options, Objects.requireNonNull(connection), lifecycle, registry);
+        history = opened;
+        return opened.disk();
+    }
+
+    /// The history that the member has opened.
+    public StoredHistory history() {
+        return Objects.requireNonNull(history);
+    }
+
+    @Override
+    public Outputs outputs() {
+        return outputs;
+    }
+}

@@ -1,0 +1,54 @@
+package tocsin.server.environment;
+
+import tocsin.alert.Alert;
+import tocsin.config.AlertmanagerFile;
+import tocsin.history.History;
+import tocsin.loop.EventLoop;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.environment.Outputs;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.metrics.ProcessMetrics;
+import tocsin.server.shadow.AlertmanagerClient;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// The real receivers and Alertmanagers, with the telemetry that watches them.
+public record ProcessOutputs(
+        Telemetry telemetry,
+        AlertmanagersPart alertmanagers,
+        ProcessMetrics metrics,
+        Options.Shadow shadow,
+        Lifecycle lifecycle)
+        implements Outputs {
+    @Override
+    public PipelineConfig notifiers(AlertmanagerFile.Read routing) {
+        metrics.watch(routing.pipeline().receivers());
+        return telemetry.use(routing);
+    }
+
+    @Override
+    public AlertmanagerClient shadowedAlertmanager() throws StartException {
+        return ShadowedAlertmanager.client(shadow, lifecycle);
+    }
+
+    @Override
+    public History observing(History history) {
+        return telemetry.observing(history);
+    }
+
+    @Override
+    public void attach(EventLoop loop, AlertPipeline pipeline) {
+        telemetry.attach(loop, pipeline);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> ingest(
+            List<Alert> alerts, Supplier<CompletableFuture<T>> store) {
+        return telemetry.ingest(alerts, store);
+    }
+}

@@ -1,0 +1,271 @@
+package tocsin.server.reload;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alertmanagers.AlertmanagerSet;
+import tocsin.alertmanagers.Alertmanagers;
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.ConfigSources;
+import tocsin.config.RuleFiles;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.files.TextFiles;
+import tocsin.http.Network;
+import tocsin.labels.MatcherParser;
+import tocsin.metering.internal.RequestMemory;
+import tocsin.notify.Receiver;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.Restoration;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.flags.Options;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.metrics.ProcessMetrics;
+import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Problems;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads all configuration files at start-up and on each reload, and reports their errors together.
+public final class ConfigReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigReader.class);
+
+    private final Path file;
+    private final Optional<Path> own;
+    private final List<String> ruleGlobs;
+    private final Options.Alerting alerting;
+    private final ParserOptions syntax;
+    private final AlertmanagerFile reader;
+    private final ProcessMetrics metrics;
+    private final Network network;
+    private final Quarantine ruleFiles;
+    private final boolean watches;
+
+    private volatile Optional<Instant> refused = Optional.empty();
+
+    /// The patterns of all files that the configuration names.
+    private volatile List<String> globs;
+
+    private volatile String versionRead = "";
+
+    private volatile List<String> ruleGlobsRead = List.of();
+
+    /// Prepares to read the files that the flags name.
+    ///
+    /// @param network the client that integrations use
+    public ConfigReader(
+            Options options, String externalUrl, Network network, ProcessMetrics metrics) {
+        this.file = options.configFile();
+        this.own = options.tocsinConfig();
+        this.ruleGlobs = options.rules();
+        this.globs = List.of();
+        this.watches = !options.reloadInterval().isZero();
+
+        this.alerting = options.alerting();
+        this.syntax = options.query().syntax();
+        this.metrics = metrics;
+        this.network = network;
+
+        this.ruleFiles =
+                new Quarantine(
+                        options.storage().path().resolve("rule-files"),
+                        RuleTemplates.checking(this::check),
+                        InstantSource.system());
+        this.reader =
+                new AlertmanagerFile(
+                        new MatcherParser(options.matchers(), "config"), externalUrl, network);
+    }
+
+    public void check(String expression) {
+        Parser.parse(expression, syntax);
+    }
+
+    /// Reads all files, without applying them.
+    ///
+    /// @throws StartException with one line for each error
+    public Configuration read() throws StartException {
+
+        try {
+            return new RequestMemory(new ReloadAllowance()).call(this::readFirst);
+        } catch (RejectedExecutionException e) {
+            throw new StartException("the configuration is too large: " + e.getMessage(), e);
+        }
+    }
+
+    /// Reads all files at start-up, when there is nothing to protect and an estimate of memory must
+    /// not prevent the start.
+    public Configuration readFirst() throws StartException {
+        LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
+        var problems = new Problems();
+        // Versions are taken before reading and kept if it fails, so that each change causes one
+        // reload.
+        String written = versionOfMainFiles();
+        versionRead = written + WatchedFiles.version(globs);
+        String text = text(file);
+        TocsinFile.Read tocsin =
+                own.isPresent()
+                        ? TocsinFile.read(own.get(), text(own.get()), problems).with(this::flagged)
+                        : TocsinFile.Read.DEFAULTS.with(this::flagged);
+        var globs = new ArrayList<>(ruleGlobs);
+        globs.addAll(tocsin.ruleFiles());
+        ruleGlobsRead = List.copyOf(globs);
+        if (watches) {
+            this.globs =
+                    Stream.of(
+                                    globs.stream(),
+                                    reader.watchedGlobs(file, text).stream(),
+                                    TeamFiles.patterns(tocsin.scopes()))
+                            .flatMap(patterns -> patterns)
+                            .toList();
+            versionRead = written + WatchedFiles.version(this.globs);
+        }
+        checkAlertmanagers(tocsin, problems);
+        Optional<AlertmanagerFile.Read> routing =
+                reader.read(file, text, tocsin.outgoing().mustache(), problems)
+                        .map(read -> read.with(tocsin.outgoing().terms()));
+        int known = problems.warnings().size();
+        routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
+        problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));
+
+        List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
+        List<TeamDocument> ofTeams = TeamFiles.read(tocsin.scopes(), globs, problems);
+        if (routing.isEmpty() || !problems.isEmpty()) {
+            throw new StartException(problems.report().strip());
+        }
+        routing.get()
+                .warnings()
+                .forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
+
+        metrics.quarantined(ruleFiles.quarantined().size());
+        LOG.atInfo()
+                .addKeyValue("file", file)
+                .addKeyValue("rule_groups", rules.size())
+                .log("Completed loading of configuration file");
+        return new Configuration(
+                Configuration.hash(text + routing.get().sources().checksum()),
+                routing.get(),
+                tocsin,
+                rules,
+                RuleEngineYaml.print(tocsin, globs),
+                ofTeams);
+    }
+
+    /// Records that a configuration is being put in force, and applies its `destinations`.
+    public void accepted(Configuration loaded) {
+        network.use(loaded.own().outgoing().destinations());
+        metrics.loaded(Instant.now(), loaded.hash());
+        refused = Optional.empty();
+    }
+
+    private List<RuleGroupSpec> rules(
+            List<String> files, TocsinFile.Read tocsin, Problems problems) {
+        if (tocsin.evaluation().quarantine()) {
+            return ruleFiles.read(files, problems);
+        }
+        ruleFiles.release();
+        return RuleFiles.read(files, RuleTemplates.checking(this::check), problems);
+    }
+
+    private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {
+        Restoration restoration = written.operation().restoration();
+        return new TocsinFile.Evaluation(
+                written.interval(),
+                written.queryOffset(),
+                alerting.resendDelay().orElse(written.resendDelay()),
+                written.operation()
+                        .with(
+                                new Restoration(
+                                        alerting.outageTolerance()
+                                                .orElse(restoration.outageTolerance()),
+                                        alerting.gracePeriod().orElse(restoration.gracePeriod()))),
+                written.quarantine());
+    }
+
+    /// Checks the TLS files of external Alertmanagers.
+    private void checkAlertmanagers(TocsinFile.Read tocsin, Problems problems) {
+        for (AlertmanagerSet set : tocsin.outgoing().alerting().alertmanagers()) {
+            try {
+                Alertmanagers.Ready.over(network, set);
+            } catch (IllegalArgumentException e) {
+                String words = String.valueOf(e.getMessage());
+                problems.add(
+                        new Problems.Problem(
+                                String.valueOf(own.orElse(file)), 0, "alerting", words));
+            }
+        }
+    }
+
+    /// Whether a file has changed since the last attempt to load the configuration.
+    public boolean hasChanged() {
+        return !versionRead.equals(versionOfMainFiles() + WatchedFiles.version(globs));
+    }
+
+    private String versionOfMainFiles() {
+        return WatchedFiles.version(file) + own.map(WatchedFiles::version).orElse("");
+    }
+
+    /// Records a failed reload. The previous configuration stays in use.
+    public void refuse() {
+        refused = Optional.of(Instant.now());
+        metrics.refused();
+    }
+
+    /// When the last reload failed; empty if it succeeded.
+    public Optional<Instant> refused() {
+        return refused;
+    }
+
+    /// Parses an `alertmanager.yml` without applying it.
+    ///
+    /// @throws IllegalArgumentException with one line for each error
+    public AlertmanagerFile.Read routing(String text, ConfigSources running) {
+        var problems = new Problems();
+
+        return reader.readSubmitted(file, text, running, problems)
+                .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
+    }
+
+    /// The patterns of rule files in the last attempt to load.
+    public List<String> ruleGlobs() {
+        return ruleGlobsRead;
+    }
+
+    /// The quarantined rule files.
+    public List<RuleStatusService.Quarantined> quarantined() {
+        return ruleFiles.quarantined();
+    }
+
+    private static Set<String> names(AlertmanagerFile.Read read) {
+        return read.pipeline().receivers().stream().map(Receiver::name).collect(Collectors.toSet());
+    }
+
+    private String text(Path path) throws StartException {
+        try {
+            return TextFiles.read(path);
+        } catch (NoSuchFileException e) {
+            throw new StartException("cannot read the configuration " + path + ": no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new StartException(
+                    "cannot read the configuration " + path + ": permission denied", e);
+
+        } catch (IOException e) {
+            throw new StartException(
+                    "cannot read the configuration " + path + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package tocsin.server.reload;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.server.environment.AlertmanagersPart;
+import tocsin.server.http.ControlPages;
+import tocsin.server.member.Member;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.metrics.SelfScraping;
+import tocsin.server.storages.StoragesPart;
+
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Reloads the configuration. Everything that can fail is done before the member is changed.
+public final class Reloader implements ControlPages.Reloading {
+    private static final Logger LOG = LoggerFactory.getLogger(Reloader.class);
+
+    private final ConfigReader reader;
+    private final Member member;
+    private final Followers followers;
+    private final LoadRecorder loads;
+    private final ReentrantLock loading = new ReentrantLock();
+    private volatile boolean started;
+
+    /// The components outside the member that follow the configuration.
+    public record Followers(
+            StoragesPart storages,
+            AlertmanagersPart alertmanagers,
+            ShadowRulesPart shadowRules,
+            SelfScraping scraping) {}
+
+    public Reloader(ConfigReader reader, Member member, Followers followers, LoadRecorder loads) {
+        this.reader = reader;
+        this.member = member;
+        this.followers = followers;
+        this.loads = loads;
+    }
+
+    /// Allows reloads, once the member has started with its first configuration.
+    public void started() {
+        loads.started();
+        started = true;
+    }
+
+    @Override
+    public void reload() throws ControlPages.ReloadException {
+        if (!started) {
+            throw new ControlPages.ReloadException("the member is still starting");
+        }
+        Optional<String> error = reloadOrLog();
+        if (error.isPresent()) {
+            throw new ControlPages.ReloadException(error.get());
+        }
+    }
+
+    /// Reloads, and returns the error if the previous configuration stays active.
+    public Optional<String> reloadOrLog() {
+        loading.lock();
+        try {
+            apply(reader.read());
+            loads.loaded();
+            return Optional.empty();
+        } catch (StartException e) {
+            String error = String.valueOf(e.getMessage());
+            reader.refuse();
+            loads.failed(error);
+            LOG.atError()
+                    .addKeyValue("err", error)
+                    .log(
+                            "Loading configuration file failed; the previous configuration stays"
+                                    + " active");
+            return Optional.of(error);
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    private void apply(Configuration read) throws StartException {
+        var following = followers.shadowRules().prepare(read.own());
+        var storages = followers.storages().use(read.own().storages());
+        followers.alertmanagers().use(read.own());
+
+        reader.accepted(read);
+        followers.scraping().every(read.own().selfScrape());
+        followers.shadowRules().use(following);
+        member.apply(read, storages);
+    }
+
+    /// Whether a configuration file has changed since it was last read.
+    public boolean filesChanged() {
+        return reader.hasChanged();
+    }
+}

@@ -1,0 +1,366 @@
+package tocsin.server.storages;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.Storages;
+import tocsin.config.Storages.Source;
+import tocsin.config.Storages.Storage;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.TemplateQueries;
+import tocsin.http.HttpSender;
+import tocsin.http.HttpSettings;
+import tocsin.http.Network;
+import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.PartitionedSource;
+import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.rules.Expressions;
+import tocsin.rules.SampleSink;
+import tocsin.rules.promql.PromqlExpressions;
+import tocsin.server.cli.rules.ReplayStorages;
+import tocsin.server.environment.Networks;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.Member;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.rules.RoutedStorages;
+import tocsin.server.member.rules.RoutedStorages.Served;
+import tocsin.server.member.samples.QueryPart;
+import tocsin.server.member.samples.StorePart;
+import tocsin.storage.local.DataFolder;
+import tocsin.storage.read.RecordedSeriesOverlay;
+import tocsin.storage.read.RemoteReadSource;
+import tocsin.storage.remote.QuerySettings;
+import tocsin.storage.remote.QuerySettings.PartialAnswers;
+import tocsin.storage.remote.RemoteExpressions;
+import tocsin.storage.replication.CoverageWarnings;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Opens the storages in `tocsin.yml` and routes API queries to them. A reload reopens only those
+/// that changed.
+public final class StoragesPart {
+    private static final Logger LOG = LoggerFactory.getLogger(StoragesPart.class);
+    private static final Network.Limits LIMITS =
+            new Network.Limits(Duration.ofSeconds(10), Duration.ofMinutes(5), 256 << 20);
+
+    private final StorePart store;
+    private final SeriesSource localForApi;
+    private final Supplier<TocsinFile.Read> own;
+    private final MemoryBudget memory;
+    private final QueryPart queries;
+    private final Engine engine;
+    private final Network network;
+    private final OutgoingResults outgoing;
+    private final RoutedStorages rules;
+
+    private final ConsoleQueries console = new ConsoleQueries();
+
+    /// Serialises reloads.
+    private final ReentrantLock loading = new ReentrantLock();
+
+    private final Map<String, Open> open = new LinkedHashMap<>();
+    private volatile SeriesSource source;
+    private volatile Optional<Forwarding.Target> forwarding = Optional.empty();
+
+    private record Open(Storage as, Side side, Served served) {}
+
+    /// The read side of a storage.
+    ///
+    /// @param served builds the interfaces for rules, given their sink
+    /// @param source present if queries are evaluated locally
+    /// @param target present if they are evaluated remotely
+    private record Side(
+            Function<SampleSink, Served> served,
+            Optional<SeriesSource> source,
+            Optional<Forwarding.Target> target) {}
+
+    /// Opens nothing until [#use] is called.
+    ///
+    /// @param lifecycle must be closed after the member, whose last results are still to be sent
+    public StoragesPart(
+            Member member,
+            MemberSettings settings,
+            MemoryBudget memory,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry) {
+        this.store = member.store();
+        this.own = member.config()::own;
+        this.memory = memory;
+        this.queries = member.queries();
+        this.rules = member.rules().storages();
+        this.localForApi = new CoverageWarnings(store.store(), member.ingestion());
+        this.source = localForApi;
+        this.engine = queries.forApi(new ReadByApi());
+        this.network = lifecycle.opened("storages' network", Networks.open(LIMITS));
+        this.outgoing =
+                new OutgoingResults(
+                        settings.directory().resolve("remote-write"),
+                        () -> own.get().externalLabels(),
+                        lifecycle,
+                        registry);
+    }
+
+    /// Delegates to the storage that the API currently reads.
+    private final class ReadByApi implements PartitionedSource {
+        @Override
+        public SeriesSource partOf(Scope scope) {
+            return ScopedSource.of(source, scope);
+        }
+
+        @Override
+        public boolean hasScopeLabel() {
+            return !(source instanceof PartitionedSource parts) || parts.hasScopeLabel();
+        }
+
+        @Override
+        public Selector prepare(List<Matcher> matchers) {
+            return source.prepare(matchers);
+        }
+
+        @Override
+        public Optional<Set<String>> names(long fromExclusive, long toInclusive)
+                throws SourceException {
+            return source.names(fromExclusive, toInclusive);
+        }
+
+        @Override
+        public Optional<Set<String>> values(String name, long fromExclusive, long toInclusive)
+                throws SourceException {
+            return source.values(name, fromExclusive, toInclusive);
+        }
+    }
+
+    /// Applies a new configuration, and returns the storages for rules, by name.
+    ///
+    /// @throws StartException if a storage cannot be opened; nothing is changed
+    public Map<String, Served> use(Storages storages) throws StartException {
+        loading.lock();
+        try {
+            Map<String, Side> fresh = new LinkedHashMap<>();
+            for (Storage each : storages.all()) {
+                Open known = open.get(each.name());
+                if (known == null || !known.as().equals(each)) {
+                    fresh.put(each.name(), side(each));
+                }
+            }
+            for (Storage each : storages.all()) {
+                Side side = fresh.get(each.name());
+                if (side != null) {
+                    open.put(each.name(), new Open(each, side, side.served().apply(sink(each))));
+                    LOG.atInfo().addKeyValue("storage", each.name()).log("Storage opened");
+                }
+            }
+            open.values().removeIf(known -> !storages.all().contains(known.as()));
+            route(storages);
+            var served = new LinkedHashMap<String, Served>();
+            open.forEach((name, each) -> served.put(name, each.served()));
+            return served;
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    private void route(Storages storages) {
+
+        Optional<Side> asked = Optional.ofNullable(open.get(storages.api())).map(Open::side);
+        source = asked.flatMap(Side::source).orElse(localForApi);
+        forwarding = asked.flatMap(Side::target);
+        routeConsole(storages);
+    }
+
+    private void routeConsole(Storages storages) {
+        Map<String, ConfinableQueries> byName = new LinkedHashMap<>();
+        byName.put(Storages.LOCAL, new EngineQueries(engine.over(localForApi)));
+        open.forEach((name, each) -> {
+            each.side()
+                    .source()
+                    .ifPresent(from -> byName.put(name, new EngineQueries(engine.over(from))));
+            each.side().target().ifPresent(target -> byName.put(name, new RemoteQueries(target)));
+        });
+        if (forwarding.isEmpty()) {
+            // Queries of the default storage share the API's concurrency limit.
+            byName.put(storages.api(), new EngineQueries(engine));
+        }
+        console.use(storages, byName);
+    }
+
+    private Served served(Engine apart, SampleSink sink) {
+        return new Served(
+                new PromqlExpressions(apart), sink, rules.templatesOver(TemplateQueries.of(apart)));
+    }
+
+    private SampleSink sink(Storage storage) throws StartException {
+        return storage.write().isPresent()
+                ? outgoing.to(
+                        storage,
+                        storage.write().get(),
+                        transport(storage.write().get().http(), MemoryUse.REQUESTS))
+                : store.own();
+    }
+
+    private Side side(Storage storage) throws StartException {
+        if (storage.write().isPresent()) {
+            var _ = transport(storage.write().get().http(), MemoryUse.REQUESTS);
+        }
+        return switch (storage.source()) {
+            case Source.Query query -> pushed(query, storage.multiTenant());
+            case Source.Read read ->
+                    evaluated(
+                            remoteRead(storage, read, MemoryUse.RULE_EVALUATION),
+                            remoteRead(storage, read, MemoryUse.QUERIES));
+            case Source.Folder(Path folder) -> {
+                SeriesSource opened = withRecordedSeries(storage, folder(folder), store.store());
+                yield evaluated(opened, opened);
+            }
+        };
+    }
+
+    private static SeriesSource folder(Path folder) throws StartException {
+        try {
+            return DataFolder.open(folder);
+        } catch (IOException e) {
+            throw new StartException("cannot read the data folder " + folder + ": " + e, e);
+        }
+    }
+
+    private SeriesSource remoteRead(Storage storage, Source.Read read, MemoryUse use)
+            throws StartException {
+        var settings =
+                new RemoteReadSource.Settings(
+                        read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
+        SenderTransport transport = transport(read.http(), use);
+        InstantSource clock = InstantSource.system();
+        var all = new RemoteReadSource(settings, transport, clock);
+        Function<Scope, SeriesSource> parts =
+                storage.multiTenant()
+                        ? scope ->
+                                withRecordedSeries(
+                                        storage,
+                                        new RemoteReadSource(
+                                                settings, transport.forTenants(scope), clock),
+                                        UnlabelledSource.of(store.store(), scope))
+                        : scope ->
+                                withRecordedSeries(
+                                        storage,
+                                        all.confinedTo(scope),
+                                        ScopedSource.of(store.store(), scope));
+        return new PartitionedStorage(
+                withRecordedSeries(storage, all, store.store()), parts, !storage.multiTenant());
+    }
+
+    private SenderTransport transport(HttpSettings http, MemoryUse use) throws StartException {
+        try {
+            return new SenderTransport(new HttpSender(http, network, memory.pool(use)));
+        } catch (IllegalArgumentException e) {
+            throw new StartException("storages: " + e.getMessage(), e);
+        }
+    }
+
+    private Side evaluated(SeriesSource forRules, SeriesSource forApi) {
+        return new Side(
+                sink -> served(queries.forRules(forRules), sink),
+                Optional.of(forApi),
+                Optional.empty());
+    }
+
+    private SeriesSource withRecordedSeries(
+            Storage storage, SeriesSource external, SeriesSource recorded) {
+        return storage.write().isPresent()
+                ? external
+                : new RecordedSeriesOverlay(
+                        external, recorded, () -> rules.recordedNames(storage.name()));
+    }
+
+    private Side pushed(Source.Query query, boolean multiTenant) throws StartException {
+        SenderTransport transport = transport(query.http(), MemoryUse.QUERIES);
+        var settings =
+                new QuerySettings(
+                        query.urls(),
+                        query.timeout(),
+                        query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
+        var remote =
+                new RemoteExpressions(
+                        settings,
+                        transport(query.http(), MemoryUse.RULE_EVALUATION),
+                        queries.language(),
+                        memory.pool(MemoryUse.RULE_EVALUATION));
+        Expressions expressions = multiTenant ? remote.withTenants() : remote;
+        var target =
+                new Forwarding.Target(
+                        query.urls(),
+                        query.timeout(),
+                        (method, at, headers, body) ->
+                                transport.ask(
+                                        new HttpSender.Request(
+                                                method, at, body, headers, query.timeout())),
+                        multiTenant,
+                        queries.language());
+        var templates = rules.templatesOver(TemplateQueries.of(expressions));
+        return new Side(
+                sink -> new Served(expressions, sink, templates),
+                Optional.empty(),
+                Optional.of(target));
+    }
+
+    /// The current storages, for one replay.
+    public ReplayStorages forReplay() {
+        loading.lock();
+        try {
+            Map<String, SeriesSource> onDisk = new LinkedHashMap<>();
+            open.forEach(
+                    (name, each) -> each.side().source().ifPresent(from -> onDisk.put(name, from)));
+            return new ReplayStorages(
+                    own.get().storages(),
+                    name -> onDisk.getOrDefault(name, store.store()),
+                    network,
+                    memory.pool(MemoryUse.QUERIES));
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    /// The query settings.
+    public QueryPart queries() {
+        return queries;
+    }
+
+    /// The engine for the API and the web UI.
+    public Engine engine() {
+        return engine;
+    }
+
+    /// The series that the API reads.
+    public SeriesSource source() {
+        return engine.source();
+    }
+
+    /// Proxies API requests while the API reads a query storage.
+    public Forwarding forwarding() {
+        return new Forwarding(() -> forwarding);
+    }
+
+    /// Runs the web UI's queries.
+    public ConsoleQueries consoleQueries() {
+        return console;
+    }
+}
