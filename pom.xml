@@ -95,8 +95,9 @@
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.options/>
     <coverage.agent/>
-    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.jvm>
+    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} ${test.options} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -129,6 +130,7 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 

@@ -19,4 +19,16 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The simulation of whole members uses this module's workload and oracle. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

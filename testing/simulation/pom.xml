@@ -14,6 +14,8 @@
   <properties>
     <!-- These tests compute for long enough to gain from the optimizing compiler. -->
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <!-- SimThreads schedules virtual threads itself, and abandons those of a crashed member. -->
+    <test.options>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.locks=ALL-UNNAMED -Djdk.trackAllThreads=false</test.options>
   </properties>
 
   <dependencies>
@@ -22,6 +24,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId></dependency>
-    <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

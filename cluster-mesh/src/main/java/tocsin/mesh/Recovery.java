@@ -77,7 +77,9 @@ final class Recovery<K, V> implements Consumer<byte[]> {
 
     /// Applies the remaining records.
     void finish() {
-        sendAhead();
+        if (!batch.isEmpty()) {
+            sendAhead();
+        }
         while (!ahead.isEmpty()) {
             ahead.remove().join().forEach(apply);
         }

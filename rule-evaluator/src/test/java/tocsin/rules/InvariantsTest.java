@@ -7,7 +7,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
-import tocsin.promql.value.StaleMarker;
 import tocsin.rules.Oracle.Incident;
 import tocsin.rules.Pager.Page;
 import tocsin.rules.SampleSink.Sample;
@@ -23,9 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /// Compares random rules over random samples with the plain fold over the complete samples: first
@@ -243,41 +240,12 @@ class InvariantsTest {
             return cluster.pager.pages();
         }
 
-        /// Every stored value is the oracle's. A further stale marker changes no query's result.
         void assertRecordIsComplete() {
-            Set<String> wanted = lines(oracle.store);
             for (String name : members.keySet()) {
-                Set<String> stored = lines(cluster.store(name));
-                assertThat(wanted)
-                        .as("missing on %s", name)
-                        .filteredOn(line -> !stored.contains(line))
-                        .isEmpty();
-                assertThat(stored)
-                        .as("wrong on %s", name)
-                        .filteredOn(line -> !wanted.contains(line))
-                        .filteredOn(line -> !line.endsWith("stale"))
+                assertThat(oracle.differences(cluster.store(name).contents(), end))
+                        .as("on %s", name)
                         .isEmpty();
             }
-        }
-
-        private Set<String> lines(PushedStore store) {
-            var lines = new TreeSet<String>();
-            store.contents()
-                    .forEach((labels, values) -> {
-                        if (labels.get(Labels.METRIC_NAME).matches("ALERTS.*|.*:.*")) {
-                            values.headMap(end.toEpochMilli())
-                                    .forEach((at, value) ->
-                                            lines.add(
-                                                    Instant.ofEpochMilli(at)
-                                                            + " "
-                                                            + labels
-                                                            + " "
-                                                            + (StaleMarker.is(value)
-                                                                    ? "stale"
-                                                                    : value)));
-                        }
-                    });
-            return lines;
         }
 
         /// No resolution is sent while the incident that was paged goes on.

@@ -18,15 +18,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What Prometheus would record and send: the plain fold of rules over complete samples. It shares
 /// only PromQL and [AlertState] with the rule engine.
-final class Oracle {
+public final class Oracle {
+    /// Matches the names of the series that rules write.
+    public static final String RESULTS = "ALERTS.*|.*:.*";
+
     final PushedStore store = new PushedStore();
-    final List<Incident> incidents = new ArrayList<>();
+    public final List<Incident> incidents = new ArrayList<>();
     private final Expressions expressions =
             new PromqlExpressions(
                     new Engine(
@@ -36,15 +42,15 @@ final class Oracle {
                             new EngineMetrics(new PrometheusRegistry())));
 
     /// @param end [Instant#MAX] while it fires
-    record Incident(Labels labels, Instant start, Instant end) {
-        boolean overlaps(Incident other) {
+    public record Incident(Labels labels, Instant start, Instant end) {
+        public boolean overlaps(Incident other) {
             return labels.equals(other.labels)
                     && start.isBefore(other.end)
                     && other.start.isBefore(end);
         }
     }
 
-    Oracle(List<RuleGroupSpec> groups, List<Sample> samples, Instant from, Instant to) {
+    public Oracle(List<RuleGroupSpec> groups, List<Sample> samples, Instant from, Instant to) {
         store.push(samples);
         var evaluations = new TreeMap<Instant, List<Fold>>();
         var folds = new ArrayList<Fold>();
@@ -62,6 +68,37 @@ final class Oracle {
                 (at, rules) -> rules.forEach(rule -> rule.step(at.truncatedTo(ChronoUnit.MILLIS))));
         folds.forEach(
                 fold -> fold.states.forEach((labels, state) -> ended(labels, state, Instant.MAX)));
+    }
+
+    /// How the series that rules wrote before `end` differ from the oracle's. A further stale
+    /// marker is no difference, because it changes no query's result.
+    public List<String> differences(Map<Labels, NavigableMap<Long, Double>> stored, Instant end) {
+        Set<String> wanted = lines(store.contents(), end);
+        Set<String> found = lines(stored, end);
+        return Stream.concat(
+                        wanted.stream()
+                                .filter(line -> !found.contains(line))
+                                .map(line -> "missing " + line),
+                        found.stream()
+                                .filter(line -> !wanted.contains(line) && !line.endsWith("stale"))
+                                .map(line -> "wrong " + line))
+                .toList();
+    }
+
+    private static Set<String> lines(Map<Labels, NavigableMap<Long, Double>> series, Instant end) {
+        var lines = new TreeSet<String>();
+        series.forEach((labels, values) -> {
+            if (labels.get(Labels.METRIC_NAME).matches(RESULTS)) {
+                String name = " " + labels + " ";
+                values.headMap(end.toEpochMilli())
+                        .forEach((at, value) ->
+                                lines.add(
+                                        Instant.ofEpochMilli(at)
+                                                + name
+                                                + (StaleMarker.is(value) ? "stale" : value)));
+            }
+        });
+        return lines;
     }
 
     private void ended(Labels labels, AlertState state, Instant at) {

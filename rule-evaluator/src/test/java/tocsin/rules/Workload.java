@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 /// pushed at regular or irregular times.
 ///
 /// @param scrapes by sender, in time order
-record Workload(String rules, List<List<Scrape>> scrapes) {
+public record Workload(String rules, List<List<Scrape>> scrapes) {
     /// How long the senders run.
-    static final Duration LENGTH = Duration.ofMinutes(30);
+    public static final Duration LENGTH = Duration.ofMinutes(30);
 
     private static final String RECORDING =
             """
@@ -56,9 +56,9 @@ record Workload(String rules, List<List<Scrape>> scrapes) {
                     "load > 2 or (load > 0 and on (host) ALERTS{alertname=\"SELF\"})");
 
     /// The samples of one target at one time.
-    record Scrape(Instant at, List<Sample> samples) {}
+    public record Scrape(Instant at, List<Sample> samples) {}
 
-    static Workload random(RandomGenerator random, Instant start) {
+    public static Workload random(RandomGenerator random, Instant start) {
         var rules = new StringBuilder(RECORDING);
         for (int group = 0; group < 2; group++) {
             rules.append(
@@ -132,7 +132,7 @@ record Workload(String rules, List<List<Scrape>> scrapes) {
         return new Scrape(at, samples);
     }
 
-    List<Sample> samples() {
+    public List<Sample> samples() {
         return scrapes.stream()
                 .flatMap(List::stream)
                 .flatMap(scrape -> scrape.samples().stream())

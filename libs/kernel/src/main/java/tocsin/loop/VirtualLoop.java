@@ -1,8 +1,11 @@
 package tocsin.loop;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 
 /// An event loop in virtual time, for replays and tests. `advance` runs tasks by due time, then in
 /// order of submission. Confined to one thread.
@@ -10,7 +13,11 @@ public final class VirtualLoop implements EventLoop {
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private final Instant start;
     private Instant now;
+    private long nanos;
     private long order;
+
+    /// The cancelled tasks that are still queued.
+    private int cancelled;
 
     /// A loop that starts at `start`.
     public VirtualLoop(Instant start) {
@@ -25,7 +32,7 @@ public final class VirtualLoop implements EventLoop {
 
     @Override
     public long monotonicNanos() {
-        return Duration.between(start, now).toNanos();
+        return nanos;
     }
 
     @Override
@@ -35,9 +42,10 @@ public final class VirtualLoop implements EventLoop {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        var due = new Due(now.plus(delay.isNegative() ? Duration.ZERO : delay), order++, task);
+        long wait = Math.clamp(TimeUnit.NANOSECONDS.convert(delay), 0, Long.MAX_VALUE - nanos);
+        var due = new Due(nanos + wait, order++, task);
         queue.add(due);
-        return () -> queue.remove(due);
+        return due;
     }
 
     /// Runs everything that is due within `span`, and leaves the clock at its end.
@@ -48,15 +56,26 @@ public final class VirtualLoop implements EventLoop {
     /// Runs everything that is due until `end`, and leaves the clock there. An end that is past
     /// runs what is due now.
     public void advanceTo(Instant end) {
-        Instant until = end.isBefore(now) ? now : end;
-        for (Due next = queue.peek();
-                next != null && !next.at.isAfter(until);
-                next = queue.peek()) {
+        long until = Math.max(nanos, TimeUnit.NANOSECONDS.convert(Duration.between(start, end)));
+        for (Due next = queue.peek(); next != null && next.at <= until; next = queue.peek()) {
             queue.remove();
-            now = next.at;
-            next.task.run();
+            Runnable task = next.task;
+            next.task = null;
+            if (task == null) {
+                cancelled--;
+            } else {
+                moveTo(next.at);
+                task.run();
+            }
         }
-        now = until;
+        moveTo(until);
+    }
+
+    private void moveTo(long time) {
+        if (time != nanos) {
+            nanos = time;
+            now = start.plusNanos(time);
+        }
     }
 
     /// Runs all tasks that are due now, including those that they submit.
@@ -64,11 +83,33 @@ public final class VirtualLoop implements EventLoop {
         advanceTo(now);
     }
 
-    private record Due(Instant at, long order, Runnable task) implements Comparable<Due> {
+    /// A task that has neither run nor been cancelled has a [#task].
+    private final class Due implements Comparable<Due>, Timer {
+        private final long at;
+        private final long order;
+        private @Nullable Runnable task;
+
+        Due(long at, long order, Runnable task) {
+            this.at = at;
+            this.order = order;
+            this.task = task;
+        }
+
+        /// Removing one task takes linear time, so they are removed together.
+        @Override
+        public void cancel() {
+            if (task != null) {
+                task = null;
+                if (++cancelled > queue.size() / 2) {
+                    queue.removeIf(due -> due.task == null);
+                    cancelled = 0;
+                }
+            }
+        }
+
         @Override
         public int compareTo(Due other) {
-            int byTime = at.compareTo(other.at);
-            return byTime != 0 ? byTime : Long.compare(order, other.order);
+            return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
         }
     }
 }

@@ -6,7 +6,6 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.SampleSink.Sample;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,10 +59,5 @@ final class Conditions implements Expressions {
         long what = seed ^ (text.hashCode() * 31L + instance) * 0x9E3779B97F4A7C15L;
         long stretch = new SplittableRandom(what).nextLong(30_000, 200_000);
         return new SplittableRandom(what ^ atMillis / stretch).nextInt(5) < 3;
-    }
-
-    /// A random evaluation duration, which gives the balancer a reason to move groups.
-    static Duration pace(SplittableRandom random) {
-        return Duration.ofMillis(random.nextLong(1, 400));
     }
 }

@@ -42,19 +42,19 @@ public final class Costs {
     }
 
     private void fill(int entries) {
-        var a = new SimMember("a", loop, network, first, Duration.ZERO);
+        var a = new MeshMember("a", loop, network, first, Duration.ZERO);
         for (int i = 0; i < entries; i++) {
             a.map().put("key" + i, new Value(i, "x".repeat(100)));
         }
         loop.advance(Duration.ofSeconds(1));
-        var b = new SimMember("b", loop, network, second, Duration.ZERO);
+        var b = new MeshMember("b", loop, network, second, Duration.ZERO);
         untilEqual(a, b);
         a.crash();
         b.crash();
     }
 
     /// The time until both members are equal.
-    private Duration untilEqual(SimMember one, SimMember other) {
+    private Duration untilEqual(MeshMember one, MeshMember other) {
         Instant started = loop.now();
         while (!one.digest().equals(other.digest())) {
             loop.advance(Duration.ofMillis(100));
@@ -63,19 +63,19 @@ public final class Costs {
     }
 
     private void join(int entries) {
-        var a = new SimMember("a", loop, network, first, Duration.ZERO);
+        var a = new MeshMember("a", loop, network, first, Duration.ZERO);
         loop.advance(Duration.ofSeconds(5));
         long before = network.bytes();
         var disk = new SimDisk(loop, random.split());
-        Duration took = untilEqual(a, new SimMember("c", loop, network, disk, Duration.ZERO));
+        Duration took = untilEqual(a, new MeshMember("c", loop, network, disk, Duration.ZERO));
         System.out.printf(
                 "%7d entries copied to an empty member: %d MB, %d ms%n",
                 entries, (network.bytes() - before) >> 20, took.toMillis());
     }
 
     private void compare(int entries, int differences) {
-        var a = new SimMember("a", loop, network, first, Duration.ZERO);
-        var b = new SimMember("b", loop, network, second, Duration.ZERO);
+        var a = new MeshMember("a", loop, network, first, Duration.ZERO);
+        var b = new MeshMember("b", loop, network, second, Duration.ZERO);
         loop.advance(Duration.ofSeconds(20));
         network.cut("a", "b");
         network.cut("b", "a");
@@ -88,8 +88,8 @@ public final class Costs {
         loop.advance(Duration.ofSeconds(5));
         a.crash();
         network.healAll();
-        var again = new SimMember("a", loop, network, first, Duration.ZERO);
-        var returned = new SimMember("b", loop, network, second, Duration.ZERO);
+        var again = new MeshMember("a", loop, network, first, Duration.ZERO);
+        var returned = new MeshMember("b", loop, network, second, Duration.ZERO);
         long before = network.bytes();
         loop.advance(Duration.ofSeconds(4));
         long bytes = network.bytes() - before;
@@ -129,7 +129,7 @@ public final class Costs {
                 long started = System.nanoTime();
                 long spent = processorMillis();
                 var recovered =
-                        SimMember.over(
+                        MeshMember.over(
                                 map -> DurableLog.open(folder.resolve(map), writer), new SimLoop());
                 System.out.printf(
                         "recovered: %d entries, %d ms, %d ms of CPU%n",
@@ -150,7 +150,7 @@ public final class Costs {
         byte[][] records = new byte[entries][];
         var network = new SimNetwork(loop, new SplittableRandom(1));
         var disk = new SimDisk(loop, new SplittableRandom(1));
-        var member = new SimMember("a", loop, network, disk, Duration.ZERO);
+        var member = new MeshMember("a", loop, network, disk, Duration.ZERO);
         for (int i = 0; i < entries; i++) {
             member.map().put("key" + i, new Value(i, "x".repeat(200)));
         }

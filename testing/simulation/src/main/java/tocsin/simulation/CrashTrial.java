@@ -57,14 +57,15 @@ public final class CrashTrial {
     /// Runs one trial.
     public static Verdict run(Plan plan) {
         var trial = new CrashTrial(plan);
-        return trial.run();
+        try (var _ = trial.cluster) {
+            return trial.run();
+        }
     }
 
     private Verdict run() {
-        PipelineMember victim =
-                Optional.ofNullable(cluster.live().get(plan.victim())).orElseThrow();
+        SimMember victim = Optional.ofNullable(cluster.live().get(plan.victim())).orElseThrow();
         var steps = new TreeMap<Long, String>();
-        victim.watch(steps);
+        victim.environment().watch((step, what) -> steps.put(step, String.join(" ", what)));
         if (plan.step() > 0) {
             victim.loop().endAt(plan.step(), () -> crash(victim));
         }
@@ -91,16 +92,16 @@ public final class CrashTrial {
                 });
     }
 
-    private void crash(PipelineMember victim) {
+    private void crash(SimMember victim) {
         crashed = Optional.of(cluster.time.now());
         lastSeen = doing(victim);
         List<String> dead = plan.all() ? cluster.names() : List.of(victim.name());
-        dead.forEach(cluster::crash);
-        cluster.time.after(plan.away(), () -> dead.forEach(cluster::start));
+        dead.forEach(cluster.members::crash);
+        cluster.time.after(plan.away(), () -> dead.forEach(cluster.members::start));
     }
 
-    private static String doing(PipelineMember member) {
-        var last = member.history().find(_ -> true, 1);
+    private static String doing(SimMember member) {
+        var last = member.environment().history.find(_ -> true, 1);
         return last.isEmpty() ? "nothing" : last.getFirst().kind().word();
     }
 

@@ -47,7 +47,7 @@ final class DeliveryScenario {
     private final PipelineCluster cluster;
     private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
     private final Map<Endpoint, Outage> outages = new HashMap<>();
-    private final Map<PipelineMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
+    private final Map<SimMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
     private final Consumer<Object> trace;
     private boolean networkFault;
 
@@ -102,7 +102,9 @@ final class DeliveryScenario {
     /// Runs a seed, and passes its configuration, faults and requests to `trace`.
     static Verdict run(long seed, Consumer<Object> trace) {
         var scenario = new DeliveryScenario(seed, trace);
-        scenario.run();
+        try (var _ = scenario.cluster) {
+            scenario.run();
+        }
         DeliveryInvariants result = scenario.invariants;
         return new Verdict(seed, result.requests(), result.duplicates(), result.violations());
     }
@@ -130,7 +132,8 @@ final class DeliveryScenario {
             invariants.checkRetries();
         }
         // Empty disks stand for an expired notification log.
-        cluster.wipe();
+        cluster.names().forEach(cluster.members::loseDisk);
+        cluster.members.startAll();
         invariants.clusterFault(now());
         fire("Group0", "first");
         cluster.advance(Duration.ofSeconds(6));
@@ -185,12 +188,12 @@ final class DeliveryScenario {
                 if (random.nextInt(3) == 0) {
                     cluster.network.loss(0.15);
                 } else {
-                    cluster.isolate(member);
+                    cluster.members.isolate(member);
                 }
             }
             case PAUSE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::pause);
             // A member that crashes with a full disk loses state by design.
-            case FULL_DISK -> cluster.disk(member).full(!enabled.contains(Fault.CRASH));
+            case FULL_DISK -> cluster.members.disk(member).full(!enabled.contains(Fault.CRASH));
             case OUTAGE ->
                     outage(
                             new Delivery.TryLater(
@@ -213,10 +216,10 @@ final class DeliveryScenario {
 
     private void crash(String member) {
         trace.accept(List.of(now(), "killed", member));
-        cluster.crash(member);
+        cluster.members.crash(member);
     }
 
-    private void pause(PipelineMember member) {
+    private void pause(SimMember member) {
         var span = Duration.ofMillis(random.nextLong(100, 8_000));
         member.loop().pause(span);
         roundsFiring.remove(member);
@@ -230,7 +233,7 @@ final class DeliveryScenario {
                 .forEach(each -> outages.put(each, outage));
     }
 
-    private void silence(PipelineMember member) {
+    private void silence(SimMember member) {
         Episode alert = pick(List.copyOf(alerts.values()));
         trace.accept(List.of(now(), "silenced", alert));
         invariants.silenced(alert);
@@ -253,20 +256,20 @@ final class DeliveryScenario {
             }
         }
         cluster.live()
-                .forEach((name, member) ->
+                .values()
+                .forEach(member ->
                         member.loop()
                                 .after(
                                         Duration.ofMillis(random.nextLong(ROUND.toMillis())),
-                                        () -> member.pipeline().use(config(name))));
+                                        member::reload));
     }
 
     private void heal() {
         trace.accept(List.of(now(), "healed"));
         networkFault = false;
-        cluster.network.healAll();
-        cluster.network.loss(0);
-        cluster.names().forEach(name -> cluster.disk(name).full(false));
-        cluster.names().forEach(cluster::start);
+        cluster.members.heal();
+        cluster.names().forEach(name -> cluster.members.disk(name).full(false));
+        cluster.members.startAll();
     }
 
     private void changeAlerts(int round) {
@@ -301,11 +304,11 @@ final class DeliveryScenario {
             invariants.clusterFault(now().plus(ROUND));
         }
         cluster.advance(ROUND);
-        for (PipelineMember member : cluster.live().values()) {
+        for (SimMember member : cluster.live().values()) {
             Map<Episode, Integer> rounds =
                     roundsFiring.computeIfAbsent(member, _ -> new HashMap<>());
             for (Episode alert : firing()) {
-                if (member.isOpen()
+                if (member.member().isRunning()
                         && fires(member, alert)
                         && rounds.merge(alert, 1, Integer::sum) > DUE_ROUNDS) {
                     invariants.due(alert);
@@ -314,7 +317,7 @@ final class DeliveryScenario {
         }
     }
 
-    private boolean fires(PipelineMember member, Episode alert) {
+    private boolean fires(SimMember member, Episode alert) {
         return member.pipeline()
                 .views()
                 .alert(alert.labels().fingerprint())
@@ -357,8 +360,8 @@ final class DeliveryScenario {
         }
     }
 
-    private static boolean isIdle(PipelineMember member) {
-        return member.isOpen()
+    private static boolean isIdle(SimMember member) {
+        return member.member().isRunning()
                 && member.pipeline().notifications().letters().open().isEmpty()
                 && member.pipeline().views().groups(_ -> true).isEmpty();
     }

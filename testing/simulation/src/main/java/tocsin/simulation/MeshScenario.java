@@ -31,7 +31,7 @@ public final class MeshScenario {
     private final SimNetwork network;
     private final Map<String, SimDisk> disks = new HashMap<>();
     private final List<String> names;
-    private final Map<String, SimMember> live = new HashMap<>();
+    private final Map<String, MeshMember> live = new HashMap<>();
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final Map<String, Long> written = new HashMap<>();
     private final Map<String, Long> seen = new HashMap<>();
@@ -69,7 +69,7 @@ public final class MeshScenario {
         SimDisk disk = disks.get(name);
         if (disk != null && !live.containsKey(name)) {
             Duration skew = Duration.ofMillis(random.nextLong(-3_000, 3_000));
-            live.put(name, new SimMember(name, loop, network, disk, skew));
+            live.put(name, new MeshMember(name, loop, network, disk, skew));
         }
     }
 
@@ -98,14 +98,14 @@ public final class MeshScenario {
     }
 
     private void pause() {
-        SimMember member = live.get(anyone());
+        MeshMember member = live.get(anyone());
         if (member != null) {
             member.pause(Duration.ofMillis(random.nextLong(100, 8_000)));
         }
     }
 
     private void crash(String name) {
-        SimMember member = live.remove(name);
+        MeshMember member = live.remove(name);
         if (member != null) {
             member.crash();
             seen.keySet().removeIf(key -> key.startsWith(name + "/"));
@@ -120,7 +120,7 @@ public final class MeshScenario {
     }
 
     private void jumpClock() {
-        SimMember member = live.get(anyone());
+        MeshMember member = live.get(anyone());
         if (member != null) {
             long most = random.nextBoolean() ? 60_000 : 6 * 3_600_000;
             member.skew(Duration.ofMillis(random.nextLong(-most, most)));
@@ -129,7 +129,7 @@ public final class MeshScenario {
 
     private void write() {
         for (int i = random.nextInt(8); i > 0; i--) {
-            SimMember member = live.get(anyone());
+            MeshMember member = live.get(anyone());
             if (member != null) {
                 writes++;
                 write(member, "key" + random.nextInt(KEYS), writes);
@@ -137,7 +137,7 @@ public final class MeshScenario {
         }
     }
 
-    private void write(SimMember member, String key, long number) {
+    private void write(MeshMember member, String key, long number) {
         written.put(key, number);
         member.map()
                 .put(key, new Value(number, member.name() + number))
@@ -175,7 +175,7 @@ public final class MeshScenario {
         names.forEach(this::start);
         live.values().forEach(member -> member.skew(Duration.ZERO));
         loop.advance(Duration.ofSeconds(75));
-        for (SimMember member : List.copyOf(live.values())) {
+        for (MeshMember member : List.copyOf(live.values())) {
             writes++;
             write(member, "key" + random.nextInt(KEYS), writes);
         }
@@ -189,11 +189,11 @@ public final class MeshScenario {
         if (acknowledgements < FEWEST) {
             return "unknown: only " + acknowledgements + " writes were acknowledged";
         }
-        SimMember first = live.get(names.getFirst());
+        MeshMember first = live.get(names.getFirst());
         if (first == null) {
             return "no member is running";
         }
-        for (SimMember member : live.values()) {
+        for (MeshMember member : live.values()) {
             if (!member.content().equals(first.content())) {
                 return member.name() + " and " + first.name() + " differ: " + differences(member);
             }
@@ -211,7 +211,7 @@ public final class MeshScenario {
         return null;
     }
 
-    private String differences(SimMember member) {
+    private String differences(MeshMember member) {
         var lines = new ArrayList<String>();
         for (int i = 0; i < KEYS; i++) {
             String key = "key" + i;

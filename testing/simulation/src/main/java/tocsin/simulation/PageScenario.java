@@ -1,5 +1,8 @@
 package tocsin.simulation;
 
+import tocsin.history.Event;
+import tocsin.labels.Fingerprint;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.SplittableRandom;
 public final class PageScenario {
     private static final int ROUNDS = 50;
     private static final int GROUPS = 4;
+    private static final int EVENTS_SHOWN = 12;
     private static final Duration ROUND = Duration.ofSeconds(2);
 
     /// The time allowed for delivery after healing.
@@ -49,20 +53,26 @@ public final class PageScenario {
 
     public static Verdict run(long seed) {
         var scenario = new PageScenario(seed);
-        scenario.cluster.advance(Duration.ofSeconds(10));
-        for (int round = 0; round < ROUNDS; round++) {
-            scenario.breakSomething();
-            scenario.live(round);
-            scenario.cluster.advance(ROUND);
+        try (var _ = scenario.cluster) {
+            return scenario.run();
         }
-        scenario.heal();
-        var pages = new Pages(scenario.cluster.receiver.pages());
+    }
+
+    private Verdict run() {
+        cluster.advance(Duration.ofSeconds(10));
+        for (int round = 0; round < ROUNDS; round++) {
+            breakSomething();
+            live(round);
+            cluster.advance(ROUND);
+        }
+        heal();
+        var pages = new Pages(cluster.receiver.pages());
         return new Verdict(
                 seed,
                 pages.all().size(),
                 pages.copies().size(),
-                scenario.lost(pages).map(found -> scenario + ": " + found + pages),
-                scenario.unfinished(pages).map(found -> scenario + ": " + found + pages));
+                lost(pages).map(found -> this + ": " + found + pages),
+                unfinished(pages).map(found -> this + ": " + found + pages));
     }
 
     private String anyone() {
@@ -74,21 +84,20 @@ public final class PageScenario {
         int what = random.nextInt(12);
         if (what < 2 && crashes) {
             broken();
-            cluster.crash(anyone());
+            cluster.members.crash(anyone());
         } else if (what == 2 && crashes) {
             broken();
-            cluster.names().forEach(cluster::crash);
+            cluster.names().forEach(cluster.members::crash);
         } else if (what < 6) {
-            cluster.names().forEach(cluster::start);
+            cluster.members.startAll();
         } else if (what == 6 && cuts) {
             broken();
-            cluster.isolate(anyone());
+            cluster.members.isolate(anyone());
         } else if (what == 7 && cuts) {
             broken();
             cluster.network.loss(random.nextInt(3) * 0.1);
         } else if (what == 8) {
-            cluster.network.healAll();
-            cluster.network.loss(0);
+            cluster.members.heal();
         } else if (what == 9 && clocks) {
             broken();
             pauseOrSkew();
@@ -104,7 +113,7 @@ public final class PageScenario {
     /// Clocks only run ahead. By Alertmanager's merge rule, a slow clock ignores a resolution until
     /// it is resent, and this source does not resend.
     private void pauseOrSkew() {
-        PipelineMember member = cluster.live().get(anyone());
+        SimMember member = cluster.live().get(anyone());
         if (member == null) {
             return;
         }
@@ -127,9 +136,8 @@ public final class PageScenario {
     }
 
     private void heal() {
-        cluster.network.healAll();
-        cluster.network.loss(0);
-        cluster.names().forEach(cluster::start);
+        cluster.members.heal();
+        cluster.members.startAll();
         cluster.live().values().forEach(member -> member.loop().skew(Duration.ZERO));
         if (clocks) {
             // With skewed clocks a firing version can look newer than its resolution. Real sources
@@ -139,10 +147,17 @@ public final class PageScenario {
         cluster.advance(REST);
     }
 
-    /// Each member's explanation.
+    /// Each member's explanation and recent history of an alert.
     private String why(Episode episode) {
+        Fingerprint alert = episode.labels().fingerprint();
         var lines = new StringBuilder();
-        cluster.live().values().forEach(member -> lines.append(member.why(episode)));
+        cluster.live()
+                .forEach((name, member) -> {
+                    List<Event> events = member.environment().history.of(alert, EVENTS_SHOWN);
+                    lines.append('\n').append(name).append(": ");
+                    member.pipeline().explain(alert, events).ifPresent(lines::append);
+                    events.forEach(event -> lines.append("\n    ").append(event));
+                });
         return lines.toString();
     }
 

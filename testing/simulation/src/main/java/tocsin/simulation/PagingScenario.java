@@ -29,7 +29,7 @@ public final class PagingScenario {
         random = new SplittableRandom(seed);
         cluster = new PipelineCluster(random.nextLong(), 2 + random.nextInt(3));
         network = cluster.network;
-        network.noticeUnevenly();
+        network.noticeUnevenly(Duration.ofSeconds(1));
     }
 
     /// The result of a run.
@@ -40,16 +40,18 @@ public final class PagingScenario {
 
     public static Verdict run(long seed) {
         var scenario = new PagingScenario(seed);
-        scenario.advance(10_000);
-        for (int round = 0; round < ROUNDS; round++) {
-            scenario.divide();
-            scenario.advance(5_000);
-            scenario.post();
-            scenario.advance(12_000);
-            scenario.unite();
-            scenario.advance(25_000);
+        try (var _ = scenario.cluster) {
+            scenario.advance(10_000);
+            for (int round = 0; round < ROUNDS; round++) {
+                scenario.divide();
+                scenario.advance(5_000);
+                scenario.post();
+                scenario.advance(12_000);
+                scenario.unite();
+                scenario.advance(25_000);
+            }
+            return new Verdict(seed, scenario.posted.size(), scenario.problem());
         }
-        return new Verdict(seed, scenario.posted.size(), scenario.problem());
     }
 
     private void advance(long millis) {
@@ -62,7 +64,7 @@ public final class PagingScenario {
                 .toList();
     }
 
-    private void fire(PipelineMember member, String name) {
+    private void fire(SimMember member, String name) {
         var alert = new Episode(name, name, cluster.time.now());
         var _ = member.post(now -> alert.alert(alert.endsAt(), now));
     }
@@ -74,12 +76,11 @@ public final class PagingScenario {
         List<String> some = names.subList(0, 1 + random.nextInt(names.size() - 1));
         switch (random.nextInt(5)) {
             case 0 -> {}
-            case 1 -> some.forEach(cluster::crash);
+            case 1 -> some.forEach(cluster.members::crash);
             default -> {
                 for (String one : some) {
                     for (String other : names.subList(some.size(), names.size())) {
-                        network.cut(one, other);
-                        network.cut(other, one);
+                        cluster.members.cut(one, other);
                     }
                 }
             }
@@ -89,7 +90,7 @@ public final class PagingScenario {
     private void post() {
         var members = List.copyOf(cluster.live().values());
         for (int i = 1 + random.nextInt(6); i > 0; i--) {
-            PipelineMember member = members.get(random.nextInt(members.size()));
+            SimMember member = members.get(random.nextInt(members.size()));
             String name = "alert" + ++alerts;
             if (random.nextInt(3) == 0) {
                 silenced.add(name);
@@ -107,7 +108,7 @@ public final class PagingScenario {
     private void unite() {
         network.slowest(Duration.ofMillis(1 + random.nextInt(200)));
         network.healAll();
-        cluster.names().forEach(cluster::start);
+        cluster.members.startAll();
     }
 
     private @Nullable String problem() {

@@ -17,28 +17,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /// A cluster in virtual time with a receiver and an alert source. The source stops resending once a
 /// member accepts an alert, so the cluster must not lose it.
-final class PipelineCluster {
+final class PipelineCluster implements AutoCloseable {
     static final Duration GROUP_WAIT = Duration.ofSeconds(2);
     static final Duration GROUP_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
-    final SimLoop time = new SimLoop();
-    final SplittableRandom random;
+    final SimCluster members;
+    final SimLoop time;
     final SimNetwork network;
-    final SimReceiver receiver = new SimReceiver(time);
-    private final Map<String, SimDisk> disks = new TreeMap<>();
-    private final Map<String, PipelineMember> live = new TreeMap<>();
-    private final List<String> names;
-
-    private final BiFunction<String, SimReceiver, PipelineConfig> config;
-    private final Set<String> legacy;
-    private final Duration peerTimeout;
+    final SimReceiver receiver;
+    private final SplittableRandom random;
 
     PipelineCluster(long seed, int members) {
         this(seed, members, ClusterTiming.DEFAULT.peerTimeout());
@@ -48,73 +41,32 @@ final class PipelineCluster {
         this(seed, members, PipelineCluster::config, Set.of(), peerTimeout);
     }
 
-    /// @param config gives the configuration of a member that starts
+    /// @param config gives the configuration of a member that starts or reloads
     /// @param legacy the members without protocol capabilities
     PipelineCluster(
             long seed,
-            int members,
+            int size,
             BiFunction<String, SimReceiver, PipelineConfig> config,
             Set<String> legacy,
             Duration peerTimeout) {
-        this.peerTimeout = peerTimeout;
-        this.config = config;
-        this.legacy = legacy;
-        this.random = new SplittableRandom(seed);
-        this.network = new SimNetwork(time, random.split());
-        this.names = List.of("a", "b", "c", "d", "e").subList(0, members);
-        names.forEach(name -> disks.put(name, new SimDisk(time, random.split())));
-        names.forEach(this::start);
+        random = new SplittableRandom(seed);
+        members = new SimCluster(random.split(), size);
+        time = members.time;
+        network = members.network;
+        receiver = members.receiver;
+        members.setup.notifiers = (member, _) -> config.apply(member, receiver);
+        members.setup.legacy = legacy;
+        members.setup.peerTimeout = peerTimeout;
+        members.setup.replication = Optional.empty();
+        members.startAll();
     }
 
     List<String> names() {
-        return names;
+        return members.names();
     }
 
-    Map<String, PipelineMember> live() {
-        return live;
-    }
-
-    SimDisk disk(String name) {
-        return Optional.ofNullable(disks.get(name)).orElseThrow();
-    }
-
-    void start(String name) {
-        live.computeIfAbsent(
-                name,
-                _ -> {
-                    var environment =
-                            new PipelineMember.Environment(
-                                    time,
-                                    network,
-                                    receiver,
-                                    random.split(),
-                                    config,
-                                    names.size(),
-                                    legacy,
-                                    peerTimeout);
-                    return new PipelineMember(name, environment, disk(name), Duration.ZERO);
-                });
-    }
-
-    void crash(String name) {
-        PipelineMember member = live.remove(name);
-        if (member != null) {
-            member.crash();
-        }
-    }
-
-    /// Restarts all members with empty disks.
-    void wipe() {
-        names.forEach(this::crash);
-        names.forEach(name -> disks.put(name, new SimDisk(time, random.split())));
-        names.forEach(this::start);
-    }
-
-    void isolate(String name) {
-        for (String other : names) {
-            network.cut(name, other);
-            network.cut(other, name);
-        }
+    Map<String, SimMember> live() {
+        return members.live();
     }
 
     void advance(Duration span) {
@@ -163,13 +115,12 @@ final class PipelineCluster {
     /// Posts the current version to a random member, and retries until one accepts it.
     void post(Episode episode) {
         Instant end = episode.endsAt();
-        List<PipelineMember> members = List.copyOf(live.values());
-        if (!members.isEmpty()) {
-            var _ =
-                    members.get(random.nextInt(members.size()))
-                            .post(now -> episode.alert(end, now))
-                            .thenAccept(_ -> episode.accepted(end, time.now()));
-        }
+        members.balance(random)
+                .ifPresent(member -> {
+                    var _ =
+                            member.post(now -> episode.alert(end, now))
+                                    .thenAccept(_ -> episode.accepted(end, time.now()));
+                });
         time.after(
                 RETRY_INTERVAL,
                 () -> {
@@ -177,5 +128,10 @@ final class PipelineCluster {
                         post(episode);
                     }
                 });
+    }
+
+    @Override
+    public void close() {
+        members.close();
     }
 }

@@ -8,19 +8,19 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.replica.LoneReplication;
 import tocsin.rules.GroupOwnership;
-import tocsin.rules.RuleFile;
-import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.rules.RoutedStorages;
+import tocsin.server.member.rules.RulesPart;
 import tocsin.testkit.SimLoop;
-import tocsin.yaml.Problems;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -36,15 +36,23 @@ public final class RuleScenario {
     private static final Duration RELOAD_SPREAD = Duration.ofSeconds(3);
     private static final Duration AT_LAST = Duration.ofMinutes(4);
 
+    /// A storage that all members share, and no notifications.
+    private static final String SETTINGS =
+            """
+            evaluation: {interval: 15s}
+            storages:
+            - {name: shared, query: {urls: ["http://storage"]}, write: {url: "http://storage"}}
+            storage: {rules: shared}
+            alerting: {own_pipeline: false, alertmanagers: [{static_configs: [{targets: [am]}]}]}
+            """;
+
     private final SplittableRandom random;
     private final Trouble fault;
-    private final SimLoop loop = new SimLoop();
-    private final SimNetwork network;
-    private final Map<String, SimDisk> disks = new HashMap<>();
+    private final SimCluster cluster;
+    private final SimLoop loop;
     private final List<String> names;
-    private final Map<String, RuleMember> live = new HashMap<>();
-    private final Written written = new Written(loop);
-    private final Written wanted = new Written(loop);
+    private final Written written;
+    private final Written wanted;
     private final Set<Episode> sentFirings = new HashSet<>();
     private final Set<Episode> expectedFirings = new HashSet<>();
     private final Conditions conditions;
@@ -76,29 +84,45 @@ public final class RuleScenario {
     private RuleScenario(long seed, Trouble fault) {
         this.random = new SplittableRandom(seed);
         this.fault = fault;
-        this.network = new SimNetwork(loop, random.split());
-        this.conditions = new Conditions(seed, loop.now().plus(AT_FIRST));
-        this.names = List.of("a", "b", "c", "d", "e").subList(0, 3 + random.nextInt(3));
-        names.forEach(name -> disks.put(name, new SimDisk(loop, random.split())));
-        this.undisturbed = undisturbed();
+        cluster = new SimCluster(random.split(), 3 + random.nextInt(3));
+        loop = cluster.time;
+        names = cluster.names();
+        written = new Written(loop);
+        wanted = new Written(loop);
+        conditions = new Conditions(seed, loop.now().plus(AT_FIRST));
+        SimSetup setup = cluster.setup;
+        setup.configuration = configuration();
+        setup.storages =
+                Map.of("shared", new RoutedStorages.Served(conditions, written, (text, _) -> text));
+        setup.alertmanagers = alerts -> note(alerts, sentFirings);
+        setup.replication = Optional.empty();
+        setup.knowsClusterSize = false;
+        // Uneven durations give the balancer a reason to move groups.
+        setup.evaluationTime =
+                pace ->
+                        Duration.ofMillis(
+                                pace.nextLong(1, 400) * (fault == Trouble.SLOW ? SLOWDOWN : 1));
+        undisturbed = undisturbed();
     }
 
     /// Runs 15 minutes of faults, heals them, and compares the results.
     public static Verdict run(long seed, Trouble fault) {
-        return new RuleScenario(seed, fault).run(seed);
+        var scenario = new RuleScenario(seed, fault);
+        try (var _ = scenario.cluster) {
+            return scenario.run(seed);
+        }
     }
 
     private Verdict run(long seed) {
         Instant begin = loop.now();
         names.subList(0, isPlanned() ? 1 : names.size()).forEach(this::start);
-        var _ = undisturbed.update(groups());
+        var _ = undisturbed.update(cluster.setup.configuration.rules());
         loop.advance(AT_FIRST);
         for (int round = 0; round < ROUNDS; round++) {
             disturb(round);
             loop.advance(Duration.ofMillis(random.nextLong(5_000, 25_000)));
         }
-        network.loss(0);
-        network.healAll();
+        cluster.heal();
         names.forEach(this::start);
         loop.advance(AT_LAST);
         Instant end = loop.now().minus(Duration.ofMinutes(1));
@@ -119,7 +143,8 @@ public final class RuleScenario {
                                 (text, _) -> text,
                                 GroupOwnership.ALL,
                                 new RuleMetrics(new PrometheusRegistry())),
-                        RuleMember.settings());
+                        RulesPart.settings(
+                                cluster.setup.configuration.own(), SimSetup.EXTERNAL_URL));
         loop.settle();
         return opened.join();
     }
@@ -131,7 +156,7 @@ public final class RuleScenario {
     }
 
     /// The current rule files. Each edition changes the last rule of half of the groups.
-    private List<RuleGroupSpec> groups() {
+    private Configuration configuration() {
         String yaml =
                 IntStream.range(0, GROUPS)
                         .mapToObj(i ->
@@ -154,25 +179,16 @@ public final class RuleScenario {
                                                 i,
                                                 (edition + i % 2) / 2))
                         .collect(Collectors.joining("", "groups:\n", ""));
-        var problems = new Problems();
-        List<RuleGroupSpec> groups = RuleFile.read("rules.yml", yaml, _ -> {}, problems);
-        if (!problems.isEmpty()) {
-            throw new IllegalStateException(problems.report());
-        }
-        return groups;
+        return SimSetup.configuration(SETTINGS, yaml);
     }
 
     private void start(String name) {
-        SimDisk disk = disks.get(name);
-        if (disk != null && !live.containsKey(name)) {
-            var place = new RuleMember.Place(loop, network, disk, random.split());
-            var work =
-                    new RuleMember.Work(
-                            conditions,
-                            written,
-                            alerts -> note(alerts, sentFirings),
-                            fault == Trouble.SLOW ? SLOWDOWN : 1);
-            live.put(name, new RuleMember(name, place, work, groups()));
+        if (!cluster.live().containsKey(name)) {
+            cluster.start(name);
+            Optional.ofNullable(cluster.live().get(name))
+                    .orElseThrow()
+                    .loop()
+                    .skew(Duration.ofMillis(random.nextLong(-20, 20)));
         }
     }
 
@@ -190,8 +206,8 @@ public final class RuleScenario {
                 }
             }
             case CRASHES -> {
-                if (live.size() == names.size()) {
-                    crash(anyone());
+                if (cluster.live().size() == names.size()) {
+                    cluster.crash(anyone());
                 } else if (round % 3 == 0) {
                     names.forEach(this::start);
                 }
@@ -202,11 +218,11 @@ public final class RuleScenario {
 
     private void breakSomething() {
         switch (random.nextInt(12)) {
-            case 0, 1 -> crash(anyone());
+            case 0, 1 -> cluster.crash(anyone());
             case 2, 3, 4 -> names.forEach(this::start);
-            case 5 -> network.loss(random.nextInt(3) * 0.1);
-            case 6, 7 -> isolate(anyone());
-            case 8, 9 -> network.healAll();
+            case 5 -> cluster.network.loss(random.nextInt(3) * 0.1);
+            case 6, 7 -> cluster.isolate(anyone());
+            case 8, 9 -> cluster.network.healAll();
             case 10 -> reload();
             default -> pause(anyone());
         }
@@ -220,38 +236,23 @@ public final class RuleScenario {
         return names.get(random.nextInt(names.size()));
     }
 
-    private void crash(String name) {
-        RuleMember member = live.remove(name);
-        if (member != null) {
-            member.crash();
-        }
-    }
-
     private void pause(String name) {
-        RuleMember member = live.get(name);
+        SimMember member = cluster.live().get(name);
         if (member != null) {
-            member.pause(Duration.ofMillis(random.nextLong(100, 30_000)));
-        }
-    }
-
-    private void isolate(String name) {
-        for (String other : names) {
-            if (!other.equals(name)) {
-                network.cut(name, other);
-                network.cut(other, name);
-            }
+            member.loop().pause(Duration.ofMillis(random.nextLong(100, 30_000)));
         }
     }
 
     /// Each member reads the new files within some seconds.
     private void reload() {
         edition++;
-        List<RuleGroupSpec> groups = groups();
-        live.values()
+        cluster.setup.configuration = configuration();
+        cluster.live()
+                .values()
                 .forEach(member ->
                         loop.after(
                                 Duration.ofMillis(random.nextLong(RELOAD_SPREAD.toMillis())),
-                                () -> member.reload(groups)));
+                                member::reload));
     }
 
     private @Nullable String problem(Instant from, Instant to) {

@@ -19,14 +19,14 @@ public final class Scale {
     private final SimLoop loop = new SimLoop();
     private final SplittableRandom random = new SplittableRandom(1);
     private final SimNetwork network = new SimNetwork(loop, random.split());
-    private final List<SimMember> members = new ArrayList<>();
+    private final List<MeshMember> members = new ArrayList<>();
 
     private Scale(int count, Duration slowest) {
         network.slowest(slowest);
         for (int i = 0; i < count; i++) {
             var disk = new SimDisk(loop, random.split());
             String name = String.format(Locale.ROOT, "m%04d", i);
-            members.add(new SimMember(name, loop, network, disk, Duration.ZERO));
+            members.add(new MeshMember(name, loop, network, disk, Duration.ZERO));
         }
         loop.advance(SETTLE);
     }
@@ -53,7 +53,7 @@ public final class Scale {
             String key = "silence" + i;
             int writer = random.nextInt(members.size());
             members.get(writer).map().put(key, new Value(i, "x".repeat(250)));
-            List<SimMember> without = new ArrayList<>(members);
+            List<MeshMember> without = new ArrayList<>(members);
             for (long millis = 0; !without.isEmpty() && millis < 30_000; millis++) {
                 long now = millis;
                 without.removeIf(member -> {
@@ -76,7 +76,7 @@ public final class Scale {
         long before = network.bytes();
         for (int i = 0; i < seconds * 10; i++) {
             for (int j = 0; j < changesPerSecond / 10; j++) {
-                SimMember writer = members.get(random.nextInt(members.size()));
+                MeshMember writer = members.get(random.nextInt(members.size()));
                 writer.map().put("key" + random.nextInt(1_000), new Value(i, "x".repeat(250)));
             }
             loop.advance(Duration.ofMillis(100));

@@ -1,7 +1,7 @@
 package tocsin.simulation;
 
 import tocsin.durable.RecordLog;
-import tocsin.mesh.LogStores;
+import tocsin.server.member.environment.MapLogs;
 import tocsin.testkit.SimLoop;
 
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// A simulated disk. A crash loses a suffix of the unsynced records, and writes sometimes fail.
-final class SimDisk implements LogStores {
+final class SimDisk implements MapLogs {
     private final SimLoop loop;
     private final RandomGenerator random;
     private final Map<String, List<byte[]>> safe = new HashMap<>();
@@ -40,6 +40,11 @@ final class SimDisk implements LogStores {
     /// Makes all writes fail, or succeed again.
     void full(boolean now) {
         full = now;
+    }
+
+    @Override
+    public Optional<String> error() {
+        return full ? Optional.of("no space left") : Optional.empty();
     }
 
     @Override
@@ -173,7 +178,7 @@ final class SimDisk implements LogStores {
 
         @Override
         public Optional<String> trouble() {
-            return full ? Optional.of("no space left") : Optional.empty();
+            return error();
         }
     }
 }

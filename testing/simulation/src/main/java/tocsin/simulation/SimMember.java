@@ -1,80 +1,159 @@
 package tocsin.simulation;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 
-import tocsin.mesh.LogStores;
-import tocsin.mesh.Mesh;
-import tocsin.mesh.MeshTiming;
-import tocsin.replica.ReplicatedMap;
-import tocsin.testkit.SimLoop;
+import tocsin.alert.Alert;
+import tocsin.config.Scopes;
+import tocsin.labels.Matcher;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
+import tocsin.rules.SampleSink;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.server.member.Member;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.silence.SilenceRequest;
+import tocsin.storage.local.LocalStore;
 import tocsin.testkit.Skewed;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/// A member's process, from its start to its crash.
+/// One process of a whole member, from its start to its crash.
 final class SimMember {
     private final String name;
-    private final Skewed loop;
-    private final Mesh mesh;
-    private final ReplicatedMap<String, Register.Value> map;
-    private final SimNetwork network;
-    private final SimDisk disk;
+    private final SimSetup setup;
+    private final SimEnvironment environment;
+    private final Member member;
 
-    SimMember(String name, SimLoop time, SimNetwork network, SimDisk disk, Duration skew) {
+    /// Opens and starts a member, which takes no virtual time.
+    SimMember(String name, SimCluster cluster, Path directory, SimEnvironment environment) {
         this.name = name;
-        this.network = network;
-        this.disk = disk;
-        this.loop = new Skewed(time, skew);
-        this.mesh =
-                new Mesh(
-                        network.plug(name, loop),
-                        disk,
-                        MeshTiming.defaults(),
-                        new PrometheusRegistry());
-        this.map = mesh.open(new Register(), loop);
+        this.setup = cluster.setup;
+        this.environment = environment;
+        MemberSettings settings =
+                setup.settings(
+                        directory,
+                        cluster.names().stream().filter(peer -> !peer.equals(name)).toList());
+        CompletableFuture<Member> opened =
+                call(() -> {
+                    var config =
+                            new ActiveConfiguration(
+                                    setup.configuration,
+                                    Scopes.DEFAULT,
+                                    settings,
+                                    environment.clock());
+                    Member started = Member.open(settings, environment, config);
+                    started.start(setup.storages, () -> {});
+                    return started;
+                });
+        cluster.time.settle();
+        member = opened.resultNow();
     }
 
-    /// Recovers a map from these logs, and returns its size.
-    static int over(LogStores logs, SimLoop loop) {
-        var network = new SimNetwork(loop, new SplittableRandom(1));
-        var mesh =
-                new Mesh(
-                        network.plug("alone", loop),
-                        logs,
-                        MeshTiming.defaults(),
-                        new PrometheusRegistry());
-        return mesh.open(new Register(), loop).size();
+    /// Runs blocking code as a request to this member would. An exception fails the simulation, and
+    /// a crashed member never responds.
+    <T> CompletableFuture<T> call(Callable<T> request) {
+        var response = new CompletableFuture<T>();
+        environment.threads.execute(() -> {
+            try {
+                response.complete(request.call());
+            } catch (Exception e) {
+                throw new IllegalStateException("a request to " + name + " failed", e);
+            }
+        });
+        return response;
+    }
+
+    /// Applies the setup's current configuration.
+    void reload() {
+        Configuration read = setup.configuration;
+        environment.threads.execute(() -> member.apply(read, setup.storages));
+    }
+
+    /// Writes samples as a sender does, and responds with those that were refused.
+    CompletableFuture<List<SampleSink.Refused>> write(List<Sample> samples) {
+        return call(() -> store().append(samples));
+    }
+
+    /// Posts an alert, and responds once it is stored.
+    CompletableFuture<Integer> post(Function<Instant, Alert> alert) {
+        return call(() ->
+                loop().ask(() -> pipeline().put(List.of(alert.apply(loop().now())))).join().join());
+    }
+
+    /// Creates a silence, and calls back once it is durable.
+    void silence(Matcher matcher, Duration length, Runnable then) {
+        var request =
+                new SilenceRequest(
+                        Optional.empty(),
+                        List.of(matcher),
+                        Optional.empty(),
+                        loop().now().plus(length),
+                        "simulation",
+                        "maintenance",
+                        Map.of());
+        loop().execute(() -> pipeline().silences().put(request).thenRun(then));
+    }
+
+    /// The stored samples of the series that match, from a time on.
+    List<Sample> read(Matcher matcher, long from) {
+        var samples = new ArrayList<Sample>();
+        try (var selector = store().prepare(List.of(matcher))) {
+            for (var series : selector.select(from - 1, Long.MAX_VALUE).series()) {
+                var buffer = new SampleBuffer();
+                series.read(from - 1, Long.MAX_VALUE, buffer);
+                for (int i = 0; i < buffer.size(); i++) {
+                    samples.add(new Sample(series.labels(), buffer.timestamp(i), buffer.value(i)));
+                }
+            }
+        } catch (SourceException e) {
+            throw new IllegalStateException(e);
+        }
+        return samples;
+    }
+
+    /// The sum of a counter's series.
+    double counter(String metric) {
+        return environment.registry().scrape(each -> each.startsWith(metric)).stream()
+                .flatMap(counter -> ((CounterSnapshot) counter).getDataPoints().stream())
+                .mapToDouble(CounterDataPointSnapshot::getValue)
+                .sum();
     }
 
     String name() {
         return name;
     }
 
-    ReplicatedMap<String, Register.Value> map() {
-        return map;
+    Member member() {
+        return member;
     }
 
-    List<String> content() {
-        return mesh.content("registers");
+    SimEnvironment environment() {
+        return environment;
     }
 
-    String digest() {
-        return mesh.digest("registers");
+    /// The process, which can be paused or given a wrong clock.
+    Skewed loop() {
+        return environment.process;
     }
 
-    void skew(Duration by) {
-        loop.skew(by);
+    AlertPipeline pipeline() {
+        return member.pipeline().pipeline();
     }
 
-    void pause(Duration span) {
-        loop.pause(span);
-    }
-
-    void crash() {
-        loop.die();
-        disk.crash();
-        network.unplug(name);
+    LocalStore store() {
+        return member.store().store();
     }
 }

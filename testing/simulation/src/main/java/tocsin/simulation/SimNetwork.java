@@ -1,9 +1,12 @@
 package tocsin.simulation;
 
+import tocsin.cluster.PeerChannel;
 import tocsin.loop.EventLoop;
 import tocsin.mesh.Links;
+import tocsin.notify.Receiver;
 import tocsin.testkit.SimLoop;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /// A network that delays, reorders, duplicates and drops messages, and reports membership changes
@@ -26,7 +33,8 @@ final class SimNetwork {
     private final Set<String> cuts = new HashSet<>();
     private final Map<Set<String>, Instant> stalls = new HashMap<>();
     private boolean noticing;
-    private boolean uneven;
+    private Duration spread = Duration.ZERO;
+    private final Set<String> suspected = new HashSet<>();
     private long bytes;
     private double loss;
     private Duration slowest = Duration.ofMillis(40);
@@ -48,9 +56,28 @@ final class SimNetwork {
         slowest = delay;
     }
 
-    /// Reports membership changes to each member at a different time.
-    void noticeUnevenly() {
-        uneven = true;
+    /// Reports membership changes to each member at a different time, within this span.
+    void noticeUnevenly(Duration within) {
+        spread = within;
+    }
+
+    /// Lets peers drop a member that does not respond, as failure detection would. Its messages are
+    /// not lost.
+    void unresponsive(String name, Duration span) {
+        if (span.compareTo(NOTICE_AFTER) > 0) {
+            loop.after(
+                    NOTICE_AFTER,
+                    () -> {
+                        suspected.add(name);
+                        noticeNow();
+                    });
+            loop.after(
+                    span.plus(slowest),
+                    () -> {
+                        suspected.remove(name);
+                        noticeNow();
+                    });
+        }
     }
 
     /// Cuts one direction.
@@ -87,14 +114,18 @@ final class SimNetwork {
                     NOTICE_AFTER,
                     () -> {
                         noticing = false;
-                        List.copyOf(ports.values()).forEach(this::notice);
+                        noticeNow();
                     });
         }
     }
 
+    private void noticeNow() {
+        List.copyOf(ports.values()).forEach(this::notice);
+    }
+
     private void notice(Port port) {
-        if (uneven) {
-            loop.after(Duration.ofMillis(random.nextLong(1_000)), port::notice);
+        if (spread.isPositive()) {
+            loop.after(Duration.ofMillis(random.nextLong(spread.toMillis())), port::notice);
         } else {
             port.notice();
         }
@@ -123,6 +154,8 @@ final class SimNetwork {
         private final List<Runnable> watchers = new ArrayList<>();
         private final Map<String, Peer> seen = new HashMap<>();
         private List<Peer> sorted = List.of();
+        private Set<String> names = Set.of();
+        private final Map<String, Channel> channels = new HashMap<>();
         private Receiver receiver = (from, frame) -> {};
         private boolean dead;
 
@@ -136,7 +169,10 @@ final class SimNetwork {
             Set<String> before = new HashSet<>(seen.keySet());
             seen.clear();
             ports.forEach((other, port) -> {
-                if (!other.equals(name) && !isCut(other, name) && !isCut(name, other)) {
+                if (!other.equals(name)
+                        && !suspected.contains(other)
+                        && !isCut(other, name)
+                        && !isCut(name, other)) {
                     seen.put(other, port.seenAs);
                 }
             });
@@ -145,6 +181,7 @@ final class SimNetwork {
                         seen.values().stream()
                                 .sorted((a, b) -> a.name().compareTo(b.name()))
                                 .toList();
+                names = new TreeSet<>(seen.keySet());
                 watchers.forEach(Runnable::run);
             }
         }
@@ -173,20 +210,77 @@ final class SimNetwork {
         public void send(String to, byte[] frame) {
             bytes += frame.length;
             int copies = random.nextInt(50) == 0 ? 2 : 1;
-            for (int i = 0; i < copies && !dead; i++) {
-                if (random.nextDouble() >= loss) {
-                    long nanos = 1 + random.nextLong(slowest.toNanos());
-                    loop.after(
-                            stalledFor(name, to).plusNanos(nanos),
-                            () -> deliver(to, frame.clone()));
-                }
+            for (int i = 0; i < copies; i++) {
+                transmit(to, target -> target.receiver.received(name, frame.clone()));
             }
         }
 
-        private void deliver(String to, byte[] frame) {
+        private void transmit(String to, Consumer<Port> arrival) {
+            if (!dead && random.nextDouble() >= loss) {
+                long nanos = 1 + random.nextLong(slowest.toNanos());
+                loop.after(stalledFor(name, to).plusNanos(nanos), () -> deliver(to, arrival));
+            }
+        }
+
+        private void deliver(String to, Consumer<Port> arrival) {
             Port target = ports.get(to);
             if (target != null && !dead && !isCut(name, to)) {
-                target.owner.execute(() -> target.receiver.received(name, frame));
+                target.owner.execute(() -> arrival.accept(target));
+            }
+        }
+
+        /// Carries requests and responses to the channels of the same name.
+        PeerChannel channel(String subject) {
+            return channels.computeIfAbsent(subject, Channel::new);
+        }
+
+        private final class Channel implements PeerChannel {
+            private final String subject;
+            private Function<byte[], CompletableFuture<byte[]>> handler =
+                    _ -> new CompletableFuture<>();
+
+            Channel(String subject) {
+                this.subject = subject;
+            }
+
+            @Override
+            public Set<String> peers() {
+                return names;
+            }
+
+            @Override
+            public CompletableFuture<byte[]> request(
+                    String peer, byte[] content, Duration timeout) {
+                var response = new CompletableFuture<byte[]>();
+                EventLoop.Timer timer =
+                        owner.after(
+                                timeout,
+                                () -> response.completeExceptionally(new IOException("timeout")));
+                transmit(
+                        peer,
+                        target -> {
+                            var _ =
+                                    target.channels
+                                            .computeIfAbsent(
+                                                    subject, _ -> target.new Channel(subject))
+                                            .handler
+                                            .apply(content)
+                                            .thenAccept(bytes ->
+                                                    target.transmit(
+                                                            name,
+                                                            _ -> {
+                                                                if (!dead) {
+                                                                    timer.cancel();
+                                                                    response.complete(bytes);
+                                                                }
+                                                            }));
+                        });
+                return response;
+            }
+
+            @Override
+            public void serve(Function<byte[], CompletableFuture<byte[]>> newHandler) {
+                handler = newHandler;
             }
         }
     }

@@ -18,12 +18,12 @@ final class AbsenceTest {
     private final SimDisk diskA = new SimDisk(loop, random.split());
     private final SimDisk diskB = new SimDisk(loop, random.split());
     private final SimDisk diskC = new SimDisk(loop, random.split());
-    private final SimMember a = member("a", diskA);
-    private final SimMember b = member("b", diskB);
+    private final MeshMember a = member("a", diskA);
+    private final MeshMember b = member("b", diskB);
 
     @Test
     void aLongAbsentMemberRevivesNoDeletedEntry() {
-        SimMember c = member("c", diskC);
+        MeshMember c = member("c", diskC);
         loop.advance(Duration.ofSeconds(10));
         a.map().put("kept", new Value(1, "lives"));
         a.map().put("deleted", new Value(1, "lives"));
@@ -35,7 +35,7 @@ final class AbsenceTest {
         a.map().put("deleted", new Value(2, "tombstone", end));
         loop.advance(Duration.ofDays(5).plusHours(2));
         assertThat(a.map().get("deleted")).isEmpty();
-        SimMember returned = member("c", diskC);
+        MeshMember returned = member("c", diskC);
         assertThat(returned.map().get("deleted")).isPresent();
         loop.advance(Duration.ofMinutes(3));
 
@@ -55,8 +55,8 @@ final class AbsenceTest {
         a.crash();
         b.crash();
         loop.advance(Duration.ofDays(6));
-        SimMember empty = member("c", diskC);
-        SimMember back = member("a", diskA);
+        MeshMember empty = member("c", diskC);
+        MeshMember back = member("a", diskA);
         loop.advance(Duration.ofMinutes(2));
         assertThat(back.map().get("kept")).isPresent();
         assertThat(empty.map().get("kept")).isPresent();
@@ -82,7 +82,7 @@ final class AbsenceTest {
         assertThat(a.content()).isEqualTo(b.content());
     }
 
-    private SimMember member(String name, SimDisk disk) {
-        return new SimMember(name, loop, network, disk, Duration.ZERO);
+    private MeshMember member(String name, SimDisk disk) {
+        return new MeshMember(name, loop, network, disk, Duration.ZERO);
     }
 }

@@ -59,7 +59,7 @@ final class CrashTrialTest {
                 plans.add(new Plan(seed, members, victim, all, step, away));
                 plans.add(new Plan(seed, members, victim, all, step + 1, away));
             }
-            List<Verdict> verdicts = plans.parallelStream().map(CrashTrial::run).toList();
+            List<Verdict> verdicts = plans.stream().map(CrashTrial::run).toList();
             assertThat(verdicts).allMatch(Verdict::died);
             assertThat(verdicts.stream().flatMap(verdict -> verdict.problem().stream())).isEmpty();
         }

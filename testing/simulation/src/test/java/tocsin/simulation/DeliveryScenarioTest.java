@@ -17,7 +17,6 @@ final class DeliveryScenarioTest {
     void theInvariantsHoldForRandomRoutesPoliciesAndFaults() {
         var verdicts =
                 LongStream.range(0, SEEDS)
-                        .parallel()
                         .mapToObj(seed -> DeliveryScenario.run(seed, _ -> {}))
                         .toList();
         assertThat(verdicts.stream().filter(verdict -> !verdict.violations().isEmpty())).isEmpty();

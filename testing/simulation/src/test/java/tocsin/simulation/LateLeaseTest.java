@@ -24,25 +24,26 @@ final class LateLeaseTest {
     @CsvSource({"2, a, b", "3, a, b", "3, a, c", "3, b, c"})
     void theLeaseInUseWins(int members, String one, String other) {
         for (int group = 0; group < GROUPS; group++) {
-            var cluster = new PipelineCluster(group, members, PEER_TIMEOUT);
-            cluster.receiver.maxLatency(Duration.ofSeconds(3));
-            cluster.advance(Duration.ofSeconds(10).plusMillis(410L * group));
+            try (var cluster = new PipelineCluster(group, members, PEER_TIMEOUT)) {
+                cluster.receiver.maxLatency(Duration.ofSeconds(3));
+                cluster.advance(Duration.ofSeconds(10).plusMillis(410L * group));
 
-            Episode episode = cluster.begin("Down" + group, "1");
-            cluster.advance(PipelineCluster.GROUP_WAIT.minus(BEFORE_FLUSH));
-            cluster.network.stall(one, other, STALL);
-            cluster.advance(PipelineCluster.GROUP_INTERVAL.plusSeconds(1));
+                Episode episode = cluster.begin("Down" + group, "1");
+                cluster.advance(PipelineCluster.GROUP_WAIT.minus(BEFORE_FLUSH));
+                cluster.network.stall(one, other, STALL);
+                cluster.advance(PipelineCluster.GROUP_INTERVAL.plusSeconds(1));
 
-            // This time one of them is the previous holder, so their requests differ in epoch.
-            cluster.end(episode);
-            cluster.advance(PipelineCluster.GROUP_INTERVAL.minusSeconds(1));
-            cluster.network.stall(one, other, STALL);
-            cluster.advance(Duration.ofSeconds(30));
+                // This time one of them is the previous holder, so their requests differ in epoch.
+                cluster.end(episode);
+                cluster.advance(PipelineCluster.GROUP_INTERVAL.minusSeconds(1));
+                cluster.network.stall(one, other, STALL);
+                cluster.advance(Duration.ofSeconds(30));
 
-            assertThat(cluster.receiver.pages())
-                    .as("group %d", group)
-                    .extracting(SimReceiver.Page::alerts)
-                    .containsExactly(List.of(episode.begins()), List.of(episode.ends()));
+                assertThat(cluster.receiver.pages())
+                        .as("group %d", group)
+                        .extracting(SimReceiver.Page::alerts)
+                        .containsExactly(List.of(episode.begins()), List.of(episode.ends()));
+            }
         }
     }
 }

@@ -20,7 +20,7 @@ final class PageScenarioTest {
 
     @BeforeAll
     static void runSeeds() {
-        verdicts = LongStream.range(0, SEEDS).parallel().mapToObj(PageScenario::run).toList();
+        verdicts = LongStream.range(0, SEEDS).mapToObj(PageScenario::run).toList();
     }
 
     @Test

@@ -13,7 +13,7 @@ final class PagingScenarioTest {
     @Test
     @Tag("long")
     void aHealedPartitionRepeatsNoSentOrSilencedAlert() {
-        var verdicts = LongStream.range(0, SEEDS).parallel().mapToObj(PagingScenario::run).toList();
+        var verdicts = LongStream.range(0, SEEDS).mapToObj(PagingScenario::run).toList();
         assertThat(verdicts.stream().filter(verdict -> verdict.problem() != null)).isEmpty();
         assertThat(verdicts.stream().mapToLong(PagingScenario.Verdict::pages).sum())
                 .isGreaterThan(5 * SEEDS);

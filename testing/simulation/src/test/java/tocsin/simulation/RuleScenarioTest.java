@@ -19,10 +19,7 @@ final class RuleScenarioTest {
 
     private static List<Verdict> run(Trouble fault) {
         List<Verdict> verdicts =
-                LongStream.range(0, SEEDS)
-                        .parallel()
-                        .mapToObj(seed -> RuleScenario.run(seed, fault))
-                        .toList();
+                LongStream.range(0, SEEDS).mapToObj(seed -> RuleScenario.run(seed, fault)).toList();
         assertThat(verdicts).allMatch(verdict -> verdict.samples() > 1_000);
         assertThat(verdicts.stream().filter(verdict -> verdict.problem() != null)).isEmpty();
         return verdicts;

@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 
 final class SampleScenarioTest {
@@ -17,17 +13,11 @@ final class SampleScenarioTest {
     /// Seeds in which a sample had reached a peer from a third member, and was never copied.
     private static final long[] ONCE_DIVERGED = {6, 7, 21, 24, 42, 103};
 
-    @TempDir Path folder;
-
-    private SampleScenario.Verdict run(long seed) throws IOException {
-        return SampleScenario.run(seed, Files.createTempDirectory(folder, "seed"));
-    }
-
     @Test
-    void noAcknowledgedSampleIsLostAndMembersConverge() throws IOException {
+    void noAcknowledgedSampleIsLostAndMembersConverge() {
         var verdicts = new ArrayList<SampleScenario.Verdict>();
         for (long seed = 0; seed < SEEDS; seed++) {
-            verdicts.add(run(seed));
+            verdicts.add(SampleScenario.run(seed));
         }
         assertThat(verdicts.stream().filter(verdict -> !verdict.problems().isEmpty())).isEmpty();
         assertThat(verdicts.stream().mapToLong(SampleScenario.Verdict::replicated).sum())
@@ -37,21 +27,23 @@ final class SampleScenarioTest {
     }
 
     @Test
-    void seedsThatOnceFailedPass() throws IOException {
+    void seedsThatOnceFailedPass() {
         for (long seed : ONCE_DIVERGED) {
-            assertThat(run(seed).problems()).as("seed %d", seed).isEmpty();
+            assertThat(SampleScenario.run(seed).problems()).as("seed %d", seed).isEmpty();
         }
     }
 
     @Test
     @Tag("soak")
-    void aFreshSeedPasses() throws IOException {
+    void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
-        assertThat(run(seed).problems()).as("replay with -Dtocsin.seed=%d", seed).isEmpty();
+        assertThat(SampleScenario.run(seed).problems())
+                .as("replay with -Dtocsin.seed=%d", seed)
+                .isEmpty();
     }
 
     @Test
-    void aSeedIsDeterministic() throws IOException {
-        assertThat(run(7)).isEqualTo(run(7));
+    void aSeedIsDeterministic() {
+        assertThat(SampleScenario.run(7)).isEqualTo(SampleScenario.run(7));
     }
 }

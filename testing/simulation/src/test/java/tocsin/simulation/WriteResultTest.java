@@ -18,8 +18,8 @@ final class WriteResultTest {
     private final SimNetwork network = new SimNetwork(loop, random.split());
     private final SimDisk disk = new SimDisk(loop, random.split());
     private final SimDisk peerDisk = new SimDisk(loop, random.split());
-    private final SimMember writer = new SimMember("a", loop, network, disk, Duration.ZERO);
-    private final SimMember peer = new SimMember("b", loop, network, peerDisk, Duration.ZERO);
+    private final MeshMember writer = new MeshMember("a", loop, network, disk, Duration.ZERO);
+    private final MeshMember peer = new MeshMember("b", loop, network, peerDisk, Duration.ZERO);
 
     @BeforeEach
     void join() {

@@ -1,0 +1,67 @@
+package tocsin.simulation;
+
+import tocsin.cluster.PeerChannel;
+import tocsin.mesh.Links;
+import tocsin.mesh.wire.Lane;
+import tocsin.server.member.environment.Connection;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A member's links on the simulated network.
+///
+/// @param named the number of configured peers
+/// @param legacy the members that have no protocol capabilities
+record SimConnection(SimNetwork.Port port, int named, Set<String> legacy)
+        implements Connection, Links {
+    @Override
+    public Links links() {
+        return this;
+    }
+
+    @Override
+    public Optional<String> address() {
+        return Optional.of(self() + ":9094");
+    }
+
+    @Override
+    public Optional<PeerChannel> channel(String capability, Lane lane) {
+        return Optional.of(port.channel(capability + "/" + lane));
+    }
+
+    @Override
+    public boolean isConnected(String peer) {
+        return true;
+    }
+
+    @Override
+    public String self() {
+        return port.self();
+    }
+
+    @Override
+    public List<Peer> peers() {
+        return port.peers();
+    }
+
+    @Override
+    public boolean supports(String peer, String capability) {
+        return !legacy.contains(peer) && !legacy.contains(self());
+    }
+
+    @Override
+    public void watch(Runnable listener) {
+        port.watch(listener);
+    }
+
+    @Override
+    public void send(String to, byte[] frame) {
+        port.send(to, frame);
+    }
+
+    @Override
+    public void receive(Links.Receiver receiver) {
+        port.receive(receiver);
+    }
+}

@@ -1,0 +1,244 @@
+package tocsin.simulation;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.alert.Alert;
+import tocsin.config.AlertmanagerFile;
+import tocsin.history.History;
+import tocsin.history.MemoryHistory;
+import tocsin.loop.BlockingScheduler;
+import tocsin.loop.EventLoop;
+import tocsin.memory.MemoryBudget;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.rules.AlertSink;
+import tocsin.server.member.environment.Connection;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MapLogs;
+import tocsin.server.member.environment.Outputs;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.member.environment.Work;
+import tocsin.server.shadow.AlertmanagerClient;
+import tocsin.testkit.Skewed;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// The environment of one simulated process. Its loops and threads are all tasks of [#process].
+///
+/// The replicated maps are on a simulated disk, and the history is in memory. The sample store uses
+/// real files.
+final class SimEnvironment implements Environment, Outputs {
+    private static final int EVENTS = 10_000;
+    private static final long HEAP = 256 << 20;
+
+    final Skewed process;
+    final SimThreads threads;
+    final MemoryHistory history = new MemoryHistory(EVENTS);
+
+    private final String name;
+    private final SimCluster cluster;
+    private final SimDisk disk;
+    private final RandomGenerator random;
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final MemoryBudget memory = new MemoryBudget(MemoryBudget.defaultFor(HEAP), Map.of());
+    private int sends;
+
+    SimEnvironment(String name, SimCluster cluster, SimDisk disk, RandomGenerator random) {
+        this.name = name;
+        this.cluster = cluster;
+        this.disk = disk;
+        this.random = random;
+        process = new Skewed(cluster.time, Duration.ZERO);
+        threads = new SimThreads(process);
+    }
+
+    /// Closes nothing, because a simulated process ends only by a crash.
+    @Override
+    public <T extends AutoCloseable> T opened(String component, T opened) {
+        return opened;
+    }
+
+    @Override
+    public InstantSource clock() {
+        return process::now;
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return process.monotonicNanos();
+    }
+
+    @Override
+    public EventLoop loop(String loop, int limit) {
+        return new Loop();
+    }
+
+    /// The mesh tells the loops of a process apart by their identity.
+    private final class Loop implements EventLoop {
+        @Override
+        public Instant now() {
+            return process.now();
+        }
+
+        @Override
+        public long monotonicNanos() {
+            return process.monotonicNanos();
+        }
+
+        @Override
+        public Timer after(Duration delay, Runnable task) {
+            return process.after(delay, task);
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            process.execute(task);
+        }
+    }
+
+    @Override
+    public Executor executor(String executor, Work work) {
+        return switch (work) {
+            case NOTIFICATIONS -> this::send;
+            case EVALUATIONS ->
+                    task ->
+                            process.after(
+                                    cluster.setup.evaluationTime.apply(random),
+                                    () -> threads.execute(task));
+            case IO, CONFIGURATION -> threads;
+        };
+    }
+
+    /// Delays a request. If the member crashes meanwhile, the request may still arrive.
+    private void send(Runnable request) {
+        sends++;
+        Duration way =
+                Duration.ofMillis(1 + random.nextLong(cluster.receiver.maxLatency().toMillis()));
+        boolean hadLeft = random.nextBoolean();
+        cluster.time.after(
+                way,
+                () -> {
+                    if (hadLeft || !process.isDead()) {
+                        cluster.receiver.serve(way, request);
+                    }
+                });
+    }
+
+    /// Calls back after each step that wrote to a map or sent a notification, with what it did.
+    void watch(BiConsumer<Long, List<String>> listener) {
+        process.watch(step -> {
+            var what = new ArrayList<>(disk.touched());
+            if (sends > 0) {
+                what.add("send");
+                sends = 0;
+            }
+            if (!what.isEmpty()) {
+                listener.accept(step, what);
+            }
+        });
+    }
+
+    @Override
+    public BlockingScheduler scheduler(String scheduler) {
+        return threads;
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> event, Duration timeout) {
+        return threads.await(event, timeout);
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public UUID newId() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    @Override
+    public PrometheusRegistry registry() {
+        return registry;
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    @Override
+    public long maxHeap() {
+        return HEAP;
+    }
+
+    @Override
+    public boolean isHeapFull() {
+        return false;
+    }
+
+    @Override
+    public Connection join(Set<String> capabilities) {
+        int named = cluster.setup.knowsClusterSize ? cluster.names().size() - 1 : 0;
+        return new SimConnection(cluster.network.plug(name, process), named, cluster.setup.legacy);
+    }
+
+    @Override
+    public MapLogs openLogs() {
+        return disk;
+    }
+
+    @Override
+    public History openHistory() {
+        return history;
+    }
+
+    @Override
+    public Outputs outputs() {
+        return this;
+    }
+
+    @Override
+    public PipelineConfig notifiers(AlertmanagerFile.Read routing) {
+        return cluster.setup.notifiers.apply(name, routing);
+    }
+
+    @Override
+    public AlertSink alertmanagers() {
+        return cluster.setup.alertmanagers;
+    }
+
+    @Override
+    public AlertmanagerClient shadowedAlertmanager() throws StartException {
+        throw new StartException("a simulation has no Alertmanager to follow");
+    }
+
+    @Override
+    public History observing(History events) {
+        return events;
+    }
+
+    @Override
+    public void attach(EventLoop loop, AlertPipeline pipeline) {
+        // There is no event recorder.
+    }
+
+    @Override
+    public <T> CompletableFuture<T> ingest(
+            List<Alert> alerts, Supplier<CompletableFuture<T>> store) {
+        return store.get();
+    }
+}

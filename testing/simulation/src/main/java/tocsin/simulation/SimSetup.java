@@ -1,0 +1,137 @@
+package tocsin.simulation;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.TocsinFile;
+import tocsin.http.Destinations;
+import tocsin.http.Network;
+import tocsin.labels.MatcherParser;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.pipeline.PipelineSettings;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineOptions;
+import tocsin.rules.AlertSink;
+import tocsin.rules.RuleFile;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.rules.RoutedStorages;
+import tocsin.storage.ha.HaSettings;
+import tocsin.storage.local.StoreSettings;
+import tocsin.storage.replication.ReplicationSettings;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/// What a scenario chooses about its members. A member reads it when it starts. Whatever is left
+/// alone is as in a server without flags.
+final class SimSetup {
+    static final String EXTERNAL_URL = "http://tocsin";
+
+    private static final Network NETWORK =
+            Network.neverUsed(
+                    new Network.Rules(
+                            Destinations.DEFAULT,
+                            Network.Limits.DEFAULT,
+                            "simulation",
+                            Map.of(),
+                            InstantSource.fixed(Instant.EPOCH)));
+
+    private static final String ONE_RECEIVER =
+            "{route: {receiver: pager}, receivers: [{name: pager}]}";
+
+    /// Without rules, and with a receiver that has no integration.
+    private static final Configuration EMPTY = configuration(ONE_RECEIVER, "{}", "groups: []");
+
+    Configuration configuration = EMPTY;
+
+    /// The pipeline that a member, by name, runs for its routes.
+    BiFunction<String, AlertmanagerFile.Read, PipelineConfig> notifiers =
+            (_, routing) -> routing.pipeline();
+
+    AlertSink alertmanagers = _ -> {};
+    Map<String, RoutedStorages.Served> storages = Map.of();
+
+    /// Whether a member knows the size of its cluster, as it does from `--cluster.peer`. Without
+    /// that, it always sees a majority.
+    boolean knowsClusterSize = true;
+
+    /// The members that have no protocol capabilities, like release 0.1.0.
+    Set<String> legacy = Set.of();
+
+    Duration peerTimeout = ClusterTiming.DEFAULT.peerTimeout();
+    Optional<ReplicationSettings> replication =
+            Optional.of(ReplicationSettings.withCopyRate(32 << 20));
+    Function<Path, StoreSettings> store =
+            folder -> StoreSettings.of(folder).withLateWindow(Duration.ofHours(4));
+
+    /// The time that one step of a rule evaluation takes.
+    Function<RandomGenerator, Duration> evaluationTime =
+            random -> Duration.ofMillis(random.nextLong(10));
+
+    /// Parses `alertmanager.yml`, `tocsin.yml` and one rule file.
+    static Configuration configuration(String routes, String own, String rules) {
+        var problems = new Problems();
+        Optional<AlertmanagerFile.Read> routing =
+                new AlertmanagerFile(
+                                new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
+                                EXTERNAL_URL,
+                                NETWORK)
+                        .read(Path.of("alertmanager.yml"), routes, problems);
+        TocsinFile.Read tocsin = TocsinFile.read(Path.of("tocsin.yml"), own, problems);
+        List<RuleGroupSpec> groups = RuleFile.read("rules.yml", rules, _ -> {}, problems);
+        if (routing.isEmpty() || !problems.isEmpty()) {
+            throw new IllegalArgumentException(problems.report());
+        }
+        return new Configuration(
+                Configuration.hash(routes), routing.get(), tocsin, groups, "", List.of());
+    }
+
+    /// The same for a member that notifies nobody itself.
+    static Configuration configuration(String own, String rules) {
+        return configuration(ONE_RECEIVER, own, rules);
+    }
+
+    MemberSettings settings(Path directory, List<String> peers) {
+        var pipeline = PipelineSettings.defaults();
+        Engine.Limits limits = Engine.Limits.SERVER;
+        return new MemberSettings(
+                directory,
+                EXTERNAL_URL,
+                new MemberSettings.Cluster(peers, Duration.ofMinutes(1)),
+                store.apply(directory.resolve("samples")),
+                new MemberSettings.Ingestion(
+                        replication,
+                        new HaSettings("", List.of(), Duration.ofSeconds(30)),
+                        false,
+                        MemberSettings.OtlpMode.OFF),
+                new MemberSettings.Query(
+                        EngineOptions.SERVER.lookback(),
+                        limits.timeout(),
+                        limits.maxConcurrency(),
+                        limits.maxWaiting(),
+                        limits.maxSeries(),
+                        limits.maxSamples(),
+                        Set.of()),
+                new PipelineSettings(
+                        pipeline.retention(),
+                        pipeline.keepResolved(),
+                        pipeline.startDelay(),
+                        peerTimeout,
+                        pipeline.alerts(),
+                        pipeline.maxGroups(),
+                        pipeline.maxSilences(),
+                        pipeline.maxSilenceBytes()),
+                false);
+    }
+}

@@ -1,0 +1,154 @@
+package tocsin.simulation;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.loop.BlockingScheduler;
+import tocsin.loop.EventLoop;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
+
+/// Runs the blocking code of one process in virtual time.
+///
+/// Each task gets a virtual thread whose scheduler is the process's loop. So a thread runs only as
+/// a task of that loop, until it blocks, and threads take turns in an order that the seed decides.
+/// Futures and locks work as they are; a wait for a length of time must use [#await]. A crash drops
+/// the loop's tasks, which ends every thread where it waits.
+///
+/// The JDK does not offer other schedulers publicly, so this needs the `--add-opens` options of
+/// this module's POM. Run one simulation at a time in a JVM: a lock that two of them shared would
+/// wake a thread from outside its loop.
+final class SimThreads implements BlockingScheduler {
+    private static final Constructor<?> BUILDER;
+    private static final Method LOCK_OWNER;
+
+    static {
+        try {
+            BUILDER =
+                    Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
+                            .getDeclaredConstructor(Executor.class);
+            BUILDER.setAccessible(true);
+            LOCK_OWNER =
+                    AbstractOwnableSynchronizer.class.getDeclaredMethod("getExclusiveOwnerThread");
+            LOCK_OWNER.setAccessible(true);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this JDK's virtual threads cannot be given a scheduler", e);
+        }
+    }
+
+    /// The threads of all processes in a simulation take turns on one carrier.
+    private static final ThreadLocal<Boolean> SIMULATED = ThreadLocal.withInitial(() -> false);
+
+    private final EventLoop loop;
+    private final Thread carrier = Thread.currentThread();
+    private volatile @Nullable Throwable failure;
+
+    /// Call this on the thread that runs the loop.
+    SimThreads(EventLoop loop) {
+        this.loop = loop;
+    }
+
+    /// Whether a library's own thread holds a lock, or has just released it. Only a fair lock makes
+    /// a thread wait while it is free.
+    private static boolean isForeign(AbstractOwnableSynchronizer lock) {
+        try {
+            return LOCK_OWNER.invoke(lock) instanceof Thread owner
+                    ? !owner.isVirtual()
+                    : lock.getClass().getName().endsWith("ReentrantLock$NonfairSync");
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("reading the owner of a lock failed", e);
+        }
+    }
+
+    @Override
+    public void execute(Runnable work) {
+        new Task(work).thread.start();
+    }
+
+    /// One thread, and its scheduler.
+    private final class Task implements Executor {
+        private final Thread thread;
+        private volatile boolean running;
+        private volatile boolean resumed;
+
+        Task(Runnable work) {
+            try {
+                thread =
+                        ((Thread.Builder) BUILDER.newInstance(this))
+                                .uncaughtExceptionHandler((_, e) -> failure = e)
+                                .unstarted(() -> {
+                                    SIMULATED.set(true);
+                                    work.run();
+                                });
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("creating a virtual thread failed", e);
+            }
+        }
+
+        @Override
+        public void execute(Runnable continuation) {
+            if (running) {
+                resumed = true;
+            } else if (carrier.equals(Thread.currentThread()) || SIMULATED.get()) {
+                loop.execute(() -> run(continuation));
+            } else {
+                failure =
+                        new IllegalStateException(
+                                "woken from outside by " + Thread.currentThread());
+            }
+        }
+
+        /// A yield, or a wait for a thread outside the simulation, depends on real time. It must
+        /// not end the turn.
+        private void run(Runnable continuation) {
+            running = true;
+            do {
+                resumed = false;
+                continuation.run();
+                while (!resumed && waitsForTheRealWorld()) {
+                    Thread.yield();
+                }
+            } while (resumed);
+            running = false;
+            if (failure != null) {
+                throw new IllegalStateException("a simulated thread failed", failure);
+            }
+        }
+
+        private boolean waitsForTheRealWorld() {
+            return switch (thread.getState()) {
+                case BLOCKED, RUNNABLE -> true;
+                case WAITING ->
+                        LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
+                                && isForeign(lock);
+                default -> false;
+            };
+        }
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return loop.monotonicNanos();
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> event, Duration timeout) {
+        if (!event.isDone() && timeout.isPositive()) {
+            var woken = new CompletableFuture<Boolean>();
+            EventLoop.Timer timer = loop.after(timeout, () -> woken.complete(false));
+            var _ = event.whenComplete((_, _) -> woken.complete(true));
+            woken.join();
+            timer.cancel();
+        }
+        return event.isDone();
+    }
+
+    /// Does nothing, because a simulated process ends only by a crash.
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,321 @@
+package tocsin.simulation;
+
+import tocsin.labels.Labels;
+import tocsin.notify.Notification;
+import tocsin.rules.Oracle.Incident;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Compares what receivers got with the incidents of the plain fold. It knows only the route
+/// timers, the inhibition and the [Disturbance]s, and nothing of a member's state.
+final class Judge {
+    /// The default of `late_data_tolerance`, by which a resolution may be late.
+    static final Duration TOLERANCE = Duration.ofMinutes(5);
+
+    /// From an evaluation's time until its result has reached every pipeline and a receiver.
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
+    /// The longest interval of a rule group.
+    private static final Duration EVALUATION_INTERVAL = Duration.ofSeconds(30);
+
+    /// The ways in which a run can be wrong.
+    enum Kind {
+        /// An incident that was not inhibited was notified late, or never.
+        MISSED_PAGE,
+        /// An alert was notified without an incident, with another start, or to another receiver.
+        FALSE_PAGE,
+        INHIBITED_PAGE,
+        /// An incident was resolved, and then notified again.
+        REPEATED_PAGE,
+        /// A receiver got the same notification twice.
+        DUPLICATE,
+        EARLY_RESOLUTION,
+        LATE_RESOLUTION,
+        /// Recorded series or `ALERTS` differ from the oracle's.
+        WRONG_RECORD
+    }
+
+    /// One thing that was wrong.
+    record Violation(Kind kind, String detail) {}
+
+    /// An alert in a notification, with the times that it carried. It has an end if it is resolved.
+    record Entry(Labels labels, Instant start, Optional<Instant> end) {}
+
+    /// A notification, and when it arrived by the true clock.
+    record Received(Instant at, String sender, String receiver, String group, List<Entry> alerts) {
+        static Received of(Instant at, String sender, Notification sent) {
+            return new Received(
+                    at,
+                    sender,
+                    sent.receiver(),
+                    sent.groupKey(),
+                    sent.alerts().stream()
+                            .map(alert ->
+                                    new Entry(
+                                            alert.labels(),
+                                            alert.startsAt(),
+                                            Optional.of(alert.endsAt())
+                                                    .filter(_ -> alert.isResolved(sent.now()))))
+                            .toList());
+        }
+    }
+
+    /// An alert at one receiver, from its first notification until its resolution.
+    ///
+    /// @param first as it was first notified
+    /// @param last as it was last notified
+    /// @param closed when the resolution arrived; the end of the run if none did
+    private record Page(String receiver, Instant opened, Entry first, Instant closed, Entry last) {
+        Incident asStated() {
+            return new Incident(last.labels(), last.start(), last.end().orElse(Instant.MAX));
+        }
+    }
+
+    private final List<Incident> incidents;
+    private final List<Disturbance> disturbances;
+    private final List<Received> received;
+    private final Instant end;
+    private final List<Page> pages = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
+
+    /// @param end when the senders stopped; what arrived later is not judged
+    Judge(
+            List<Incident> incidents,
+            List<Disturbance> disturbances,
+            List<Received> received,
+            Instant end) {
+        this.incidents =
+                incidents.stream()
+                        .sorted(
+                                Comparator.comparing(Incident::start)
+                                        .thenComparing(Incident::labels))
+                        .toList();
+        this.disturbances =
+                disturbances.stream().sorted(Comparator.comparing(Disturbance::from)).toList();
+        this.received = received.stream().filter(each -> each.at().isBefore(end)).toList();
+        this.end = end;
+    }
+
+    List<Violation> violations() {
+        collectPages();
+        for (Incident incident : incidents) {
+            receiversOf(incident.labels()).forEach(receiver -> check(incident, receiver));
+        }
+        pages.forEach(this::check);
+        checkDuplicates();
+        return violations;
+    }
+
+    private static List<String> receiversOf(Labels alert) {
+        return alert.get(TeamStory.LABEL).isEmpty()
+                ? List.of("fast", "default")
+                : List.of(TeamStory.receiverOf(alert));
+    }
+
+    /// The longest time in which a receiver need not see a change.
+    private static Duration delayOf(String receiver) {
+        return SLACK.plusSeconds(receiver.equals("fast") ? 5 : 300);
+    }
+
+    private void collectPages() {
+        var open = new LinkedHashMap<List<Object>, Page>();
+        for (Received notification : received) {
+            for (Entry alert : notification.alerts()) {
+                List<Object> key = List.of(notification.receiver(), alert.labels());
+                Page page = open.remove(key);
+                if (alert.end().isEmpty()) {
+                    open.put(
+                            key,
+                            page == null
+                                    ? new Page(
+                                            notification.receiver(),
+                                            notification.at(),
+                                            alert,
+                                            end,
+                                            alert)
+                                    : new Page(
+                                            page.receiver(),
+                                            page.opened(),
+                                            page.first(),
+                                            end,
+                                            alert));
+                } else if (page != null) {
+                    pages.add(
+                            new Page(
+                                    page.receiver(),
+                                    page.opened(),
+                                    page.first(),
+                                    notification.at(),
+                                    alert));
+                }
+            }
+        }
+        pages.addAll(open.values());
+    }
+
+    private void check(Incident incident, String receiver) {
+        List<Page> ofAlert =
+                pages.stream()
+                        .filter(page ->
+                                page.receiver().equals(receiver)
+                                        && page.first().labels().equals(incident.labels()))
+                        .toList();
+        Duration delay = delayOf(receiver);
+        notifiableFrom(incident, delay)
+                .ifPresent(from -> {
+                    Instant deadline = deadline(from, delay);
+                    if (deadline.isBefore(end)
+                            && ofAlert.stream()
+                                    .noneMatch(page ->
+                                            page.opened().isBefore(deadline)
+                                                    && page.closed().isAfter(incident.start()))) {
+                        report(
+                                Kind.MISSED_PAGE,
+                                "%s at %s by %s, which has %s",
+                                incident,
+                                receiver,
+                                deadline,
+                                ofAlert);
+                    }
+                });
+        List<Page> own =
+                ofAlert.stream().filter(page -> page.asStated().overlaps(incident)).toList();
+        for (Page page : own) {
+            if (page.last().end().isPresent()
+                    && page.closed().plus(skewOfClocks()).isBefore(incident.end())) {
+                report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
+            }
+        }
+        if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
+            report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
+        }
+    }
+
+    /// Members' clocks may be ahead of the receiver's.
+    private static Duration skewOfClocks() {
+        return Duration.ofSeconds(2);
+    }
+
+    /// The start of the first part of an incident that is not inhibited, and is too long to fall
+    /// between two flushes.
+    private Optional<Instant> notifiableFrom(Incident incident, Duration delay) {
+        Instant from = incident.start();
+        for (Incident source : sourcesOf(incident.labels())) {
+            if (source.start().isBefore(from.plus(delay)) && source.end().isAfter(from)) {
+                if (!source.end().isBefore(end)) {
+                    return Optional.empty();
+                }
+                from = source.end();
+            }
+        }
+        return Optional.of(from).filter(start -> !start.plus(delay).isAfter(incident.end()));
+    }
+
+    private List<Incident> sourcesOf(Labels alert) {
+        return alert.get(Labels.ALERT_NAME).equals(MemberScenario.INHIBITED)
+                ? incidents.stream()
+                        .filter(each ->
+                                each.labels()
+                                        .get(Labels.ALERT_NAME)
+                                        .equals(MemberScenario.INHIBITING))
+                        .toList()
+                : List.of();
+    }
+
+    /// When a receiver must have seen a change, given the disturbances that held it up.
+    private Instant deadline(Instant change, Duration delay) {
+        Instant deadline = change.plus(delay);
+        for (Disturbance each : disturbances) {
+            if (each.from().isBefore(deadline) && each.over().plus(delay).isAfter(deadline)) {
+                deadline = each.over().plus(delay);
+            }
+        }
+        return deadline;
+    }
+
+    private void check(Page page) {
+        Labels alert = page.first().labels();
+        Duration delay = delayOf(page.receiver());
+        List<Incident> ofAlert =
+                incidents.stream().filter(each -> each.labels().equals(alert)).toList();
+        if (!receiversOf(alert).contains(page.receiver())) {
+            report(Kind.FALSE_PAGE, "%s is misrouted", page);
+        }
+        if (!lackedSamples(page.first().start(), page.opened())) {
+            if (ofAlert.stream().noneMatch(each -> each.start().equals(page.first().start()))) {
+                report(Kind.FALSE_PAGE, "%s in %s", page, ofAlert);
+            }
+            for (Incident source : sourcesOf(alert)) {
+                if (deadline(source.start(), SLACK).isBefore(page.opened())
+                        && source.end().isAfter(page.opened())) {
+                    report(Kind.INHIBITED_PAGE, "%s by %s", page, source);
+                }
+            }
+        }
+        // From when nothing has fired for the tolerance, the page must be resolved.
+        Instant quiet =
+                lackedSamples(page.first().start(), page.opened())
+                        ? deadline(page.opened(), Duration.ZERO)
+                        : page.first().start();
+        for (Incident each : ofAlert) {
+            if (each.start().isBefore(dueBy(quiet, delay)) && each.end().isAfter(quiet)) {
+                quiet = Collections.min(List.of(each.end(), end));
+            }
+        }
+        if (page.closed().isAfter(dueBy(quiet, delay))) {
+            report(
+                    Kind.LATE_RESOLUTION,
+                    "%s was due by %s in %s",
+                    page,
+                    dueBy(quiet, delay),
+                    ofAlert);
+        }
+    }
+
+    private Instant dueBy(Instant incidentEnd, Duration delay) {
+        return deadline(incidentEnd.plus(TOLERANCE).plus(EVALUATION_INTERVAL), delay);
+    }
+
+    /// Whether a member may have lacked samples at some time in a period. Its pages may be extra.
+    private boolean lackedSamples(Instant from, Instant to) {
+        return disturbances.stream()
+                .anyMatch(each ->
+                        each.delaysSamples()
+                                && each.from().minus(SLACK).isBefore(to)
+                                && each.over().isAfter(from));
+    }
+
+    private boolean isPartitioned(Instant at, Duration delay) {
+        return disturbances.stream()
+                .anyMatch(each ->
+                        each.kind() == Disturbance.Kind.PARTITION
+                                && each.from().isBefore(at)
+                                && each.over().plus(delay).isAfter(at));
+    }
+
+    private void checkDuplicates() {
+        var last = new HashMap<List<String>, Received>();
+        for (Received second : received) {
+            Received first = last.put(List.of(second.receiver(), second.group()), second);
+            if (first != null
+                    && first.alerts().equals(second.alerts())
+                    && disturbances.stream()
+                            .noneMatch(each -> each.excusesRepeating(first.sender(), first.at()))) {
+                report(Kind.DUPLICATE, "%s and %s", first, second);
+            }
+        }
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
+    private void report(Kind kind, String format, Object... arguments) {
+        violations.add(new Violation(kind, format.formatted(arguments)));
+    }
+}

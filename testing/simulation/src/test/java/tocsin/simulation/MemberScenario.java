@@ -1,0 +1,322 @@
+package tocsin.simulation;
+
+import tocsin.config.AlertmanagerFile;
+import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
+import tocsin.notify.Notifier;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.rules.Oracle;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.Workload;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Takes thirty minutes of samples to notifications on three whole members, under one kind of
+/// fault, and has a [Judge] compare what the receivers got with the plain fold over the complete
+/// samples.
+///
+/// Every alert of the random [Workload] goes to two receivers: one with the default route timers,
+/// and one that sees each alert within seconds. One rule inhibits another. Meanwhile a team uploads
+/// rules and routes, and changes them later.
+final class MemberScenario {
+    /// The members find each other in this time.
+    private static final Duration BOOT = Duration.ofSeconds(10);
+
+    /// Senders run for this long before the rules are loaded.
+    private static final Duration WARM_UP = Duration.ofMinutes(1);
+
+    /// Faults end this long before the senders do, so that their effects can be judged.
+    private static final Duration CALM = Duration.ofMinutes(5);
+
+    private static final Duration AFTERWARDS = Duration.ofSeconds(40);
+
+    static final String INHIBITING = "A00";
+    static final String INHIBITED = "A10";
+
+    private static final String ROUTES =
+            """
+            route:
+              receiver: default
+              group_by: [alertname]
+              routes:
+              - {receiver: fast, group_by: ['...'], group_wait: 1s, group_interval: 5s, continue: true}
+              - {receiver: default}
+            inhibit_rules:
+            - {source_matchers: [alertname=%s], target_matchers: [alertname=%s]}
+            receivers:
+            - {name: default, webhook_configs: [{url: 'http://receiver'}]}
+            - {name: fast, webhook_configs: [{url: 'http://receiver'}]}
+            """
+                    .formatted(INHIBITING, INHIBITED);
+
+    private static final String SETTINGS = "scopes: {label: tenant}";
+
+    /// What goes wrong in a run.
+    enum Faults {
+        NONE,
+        /// Each sender stalls twice, and then sends its backlog.
+        LAG,
+        /// One member at a time is killed and restarted, or reloads.
+        CRASHES,
+        CRASHES_AND_LAG,
+        /// One member is cut off from its peers, and perhaps from the senders.
+        PARTITION,
+        LOST_DISK,
+        /// For some minutes, one member runs only in short bursts.
+        STARVATION,
+        /// The members' clocks differ by up to four seconds.
+        CLOCK_SKEW
+    }
+
+    /// The result of a run.
+    ///
+    /// @param notifications all that the receivers got, in order
+    /// @param trace the rules, the faults and the reference, for a failure's message
+    record Verdict(
+            List<Judge.Violation> violations, List<Judge.Received> notifications, String trace) {
+        Set<Judge.Kind> kinds() {
+            return violations.stream()
+                    .map(Judge.Violation::kind)
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+    }
+
+    private final SplittableRandom random;
+    private final SimCluster cluster;
+    private final Instant start;
+    private final Instant end;
+    private final Workload workload;
+    private final TeamStory team;
+    private final List<SimSender> senders = new ArrayList<>();
+    private final List<Judge.Received> received = new ArrayList<>();
+    private final List<Disturbance> disturbances = new ArrayList<>();
+
+    private MemberScenario(long seed) {
+        random = new SplittableRandom(seed);
+        cluster = new SimCluster(random.split(), 3);
+        start = cluster.time.now().plus(BOOT);
+        end = start.plus(Workload.LENGTH);
+        workload = Workload.random(random.split(), start);
+        team = new TeamStory(cluster, random.split(), start);
+        cluster.network.noticeUnevenly(Duration.ofSeconds(1));
+        cluster.setup.notifiers = this::notifiers;
+    }
+
+    static Verdict run(long seed, Faults faults) {
+        var scenario = new MemberScenario(seed);
+        try (var _ = scenario.cluster) {
+            return scenario.run(faults);
+        }
+    }
+
+    private Verdict run(Faults faults) {
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, "groups: []");
+        cluster.startAll();
+        for (List<Workload.Scrape> site : workload.scrapes()) {
+            var sender = new SimSender(cluster, random.split());
+            for (Workload.Scrape scrape : site) {
+                // As from Prometheus, the rest of a scrape follows five seconds later.
+                sender.send(scrape.at(), scrape.samples().subList(0, 2));
+                sender.send(scrape.at().plusSeconds(5), scrape.samples().subList(2, 5));
+            }
+            senders.add(sender);
+        }
+        plan(faults);
+        team.plan();
+        cluster.time.advance(BOOT.plus(WARM_UP));
+
+        Instant loaded = cluster.time.now();
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, workload.rules());
+        cluster.live().values().forEach(SimMember::reload);
+        cluster.time.advance(Duration.between(loaded, end.plus(AFTERWARDS)));
+
+        var oracle =
+                new Oracle(
+                        Stream.concat(
+                                        cluster.setup.configuration.rules().stream(),
+                                        team.groups().stream())
+                                .toList(),
+                        Stream.concat(workload.samples().stream(), team.samples().stream())
+                                .toList(),
+                        loaded,
+                        end.plus(Judge.TOLERANCE));
+        List<Judge.Violation> violations =
+                new ArrayList<>(
+                        new Judge(oracle.incidents, disturbances, received, end).violations());
+        cluster.live()
+                .forEach((name, member) ->
+                        oracle.differences(results(member), end).stream()
+                                .limit(3)
+                                .forEach(line ->
+                                        violations.add(
+                                                new Judge.Violation(
+                                                        Judge.Kind.WRONG_RECORD,
+                                                        name + ": " + line))));
+        return new Verdict(
+                violations, received, workload + lines(disturbances) + lines(oracle.incidents));
+    }
+
+    static String lines(List<?> items) {
+        return items.stream().map(item -> item + "\n").collect(Collectors.joining());
+    }
+
+    private static Map<Labels, NavigableMap<Long, Double>> results(SimMember member) {
+        var series = new HashMap<Labels, NavigableMap<Long, Double>>();
+        for (Sample sample :
+                member.read(Matcher.of(MatchType.MATCHES, Labels.METRIC_NAME, Oracle.RESULTS), 0)) {
+            series.computeIfAbsent(sample.labels(), _ -> new TreeMap<>())
+                    .put(sample.timestampMillis(), sample.value());
+        }
+        return series;
+    }
+
+    /// The member's own routes, with every integration sending to the scenario.
+    private PipelineConfig notifiers(String member, AlertmanagerFile.Read routing) {
+        PipelineConfig config = routing.pipeline();
+        Notifier notifier =
+                notification -> {
+                    received.add(Judge.Received.of(cluster.time.now(), member, notification));
+                    return new Delivery.Delivered(Map.of(), "ok");
+                };
+        List<Receiver> receivers =
+                config.receivers().stream()
+                        .map(each ->
+                                new Receiver(
+                                        each.name(),
+                                        List.of(new Integration("webhook", 0, true, notifier))))
+                        .toList();
+        return new PipelineConfig(
+                config.route(),
+                receivers,
+                config.inhibitRules(),
+                config.timeIntervals(),
+                config.resolveTimeout(),
+                config.routeLabels(),
+                config.outbox());
+    }
+
+    private void plan(Faults faults) {
+        switch (faults) {
+            case NONE -> {}
+            case LAG -> lag();
+            case CRASHES -> crashes();
+            case CRASHES_AND_LAG -> {
+                crashes();
+                lag();
+            }
+            case PARTITION -> partition();
+            case LOST_DISK -> restart(anyone(), within(200, 1_300), cluster::loseDisk);
+            case STARVATION -> starve();
+            case CLOCK_SKEW ->
+                    cluster.live()
+                            .values()
+                            .forEach(member ->
+                                    member.loop()
+                                            .skew(
+                                                    Duration.ofMillis(
+                                                            random.nextLong(-2_000, 2_000))));
+        }
+    }
+
+    private void lag() {
+        for (SimSender sender : senders) {
+            for (int minute : List.of(3, 13)) {
+                Instant from = within(60 * minute, 60 * minute + 300);
+                Instant to = from.plusSeconds(random.nextInt(20, 240));
+                sender.stall(from, to);
+                disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
+            }
+        }
+    }
+
+    private void crashes() {
+        Instant next = within(100, 260);
+        while (next.isBefore(end.minus(CALM))) {
+            String name = anyone();
+            if (random.nextInt(3) == 0) {
+                at(next, () -> cluster.live().get(name).reload());
+            } else {
+                next = restart(name, next, cluster::crash);
+            }
+            next = next.plusMillis(random.nextLong(40_000, 200_000));
+        }
+    }
+
+    /// Returns when the member runs again.
+    private Instant restart(String name, Instant from, Consumer<String> kill) {
+        Instant to = from.plusSeconds(random.nextInt(1, 100));
+        at(from, () -> kill.accept(name));
+        at(to, () -> cluster.start(name));
+        disturbances.add(new Disturbance(Disturbance.Kind.DOWNTIME, name, from, to));
+        return to;
+    }
+
+    private void partition() {
+        String name = anyone();
+        Instant from = within(200, 500);
+        Instant to = from.plusSeconds(random.nextInt(30, 800));
+        boolean fromSenders = random.nextBoolean();
+        at(
+                from,
+                () -> {
+                    cluster.isolate(name);
+                    if (fromSenders) {
+                        cluster.outOfService.add(name);
+                    }
+                });
+        at(
+                to,
+                () -> {
+                    cluster.heal();
+                    cluster.outOfService.clear();
+                });
+        disturbances.add(new Disturbance(Disturbance.Kind.PARTITION, name, from, to));
+    }
+
+    private void starve() {
+        String name = anyone();
+        Instant from = within(200, 1_000);
+        Instant next = from;
+        for (Instant to = from.plusSeconds(random.nextInt(60, 400)); next.isBefore(to); ) {
+            var pause = Duration.ofMillis(random.nextLong(100, 4_000));
+            at(
+                    next,
+                    () -> {
+                        cluster.live().get(name).loop().pause(pause);
+                        cluster.network.unresponsive(name, pause);
+                    });
+            next = next.plus(pause).plusMillis(random.nextLong(10, 300));
+        }
+        disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, next));
+    }
+
+    private String anyone() {
+        return cluster.names().get(random.nextInt(cluster.names().size()));
+    }
+
+    /// A random time between two numbers of seconds after the start.
+    private Instant within(int from, int to) {
+        return start.plusMillis(random.nextLong(1_000L * from, 1_000L * to));
+    }
+
+    private void at(Instant time, Runnable event) {
+        cluster.at(time, event);
+    }
+}

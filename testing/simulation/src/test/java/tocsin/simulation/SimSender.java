@@ -1,0 +1,92 @@
+package tocsin.simulation;
+
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+/// Sends samples through a load balancer as Prometheus does: in order, one request at a time, and
+/// again until a member has accepted them.
+final class SimSender {
+    private static final Duration BACKOFF = Duration.ofMillis(100);
+    private static final int MAX_SAMPLES = 100;
+
+    private final SimCluster cluster;
+    private final RandomGenerator random;
+    private final ArrayDeque<Sample> queue = new ArrayDeque<>();
+    private boolean sending;
+    private boolean stalled;
+
+    SimSender(SimCluster cluster, RandomGenerator random) {
+        this.cluster = cluster;
+        this.random = random;
+    }
+
+    /// Queues samples at a time.
+    void send(Instant at, List<Sample> samples) {
+        cluster.at(
+                at,
+                () -> {
+                    queue.addAll(samples);
+                    next();
+                });
+    }
+
+    /// Sends nothing for a while.
+    void stall(Instant from, Instant to) {
+        cluster.at(from, () -> stalled = true);
+        cluster.at(
+                to,
+                () -> {
+                    stalled = false;
+                    next();
+                });
+    }
+
+    private void next() {
+        if (sending || stalled || queue.isEmpty()) {
+            return;
+        }
+        var batch = new ArrayList<Sample>();
+        while (batch.size() < MAX_SAMPLES && !queue.isEmpty()) {
+            batch.add(queue.remove());
+        }
+        sending = true;
+        attempt(batch);
+    }
+
+    private void attempt(List<Sample> batch) {
+        SimMember member = cluster.balance(random).orElseThrow();
+        CompletableFuture<?> response =
+                member.write(batch)
+                        .thenAccept(refused -> {
+                            if (!refused.isEmpty()) {
+                                throw new IllegalStateException(
+                                        member.name() + " refused " + refused);
+                            }
+                            sending = false;
+                            next();
+                        });
+        retryIfLost(member, response, batch);
+    }
+
+    /// A crash resets the connection.
+    private void retryIfLost(SimMember member, CompletableFuture<?> response, List<Sample> batch) {
+        cluster.time.after(
+                BACKOFF,
+                () -> {
+                    if (response.isDone()) {
+                        response.join();
+                    } else if (member.loop().isDead()) {
+                        attempt(batch);
+                    } else {
+                        retryIfLost(member, response, batch);
+                    }
+                });
+    }
+}
