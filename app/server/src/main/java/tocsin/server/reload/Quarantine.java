@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.RuleFiles.FileRead;
+import tocsin.files.internal.LastValidFiles;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
@@ -13,18 +14,14 @@ import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Keeps the last valid version of each rule file in the data directory, and uses it while the file
@@ -32,14 +29,14 @@ import java.util.stream.Collectors;
 final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
-    private final Path folder;
+    private final LastValidFiles lastValid;
     private final ExpressionSyntax syntax;
     private final InstantSource clock;
     private final Map<String, Instant> since = new HashMap<>();
     private volatile List<Quarantined> quarantined = List.of();
 
     Quarantine(Path folder, ExpressionSyntax syntax, InstantSource clock) {
-        this.folder = folder;
+        this.lastValid = new LastValidFiles(folder);
         this.syntax = syntax;
         this.clock = clock;
     }
@@ -51,7 +48,7 @@ final class Quarantine {
         for (FileRead read : RuleFiles.readEach(RuleFiles.find(globs, problems), syntax)) {
             if (read.problems().isEmpty()) {
                 since.remove(read.file().toString());
-                keep(read);
+                lastValid.write(absoluteName(read), read.text());
                 groups.addAll(read.groups());
             } else {
                 groups.addAll(lastGood(read, bad));
@@ -71,28 +68,8 @@ final class Quarantine {
         quarantined = List.of();
     }
 
-    private Path kept(Path file) {
-        String name = file.toAbsolutePath().normalize().toString();
-        return folder.resolve(
-                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".yml");
-    }
-
-    private void keep(FileRead read) {
-        Path to = kept(read.file());
-        try {
-            if (Files.exists(to) && Files.readString(to).equals(read.text())) {
-                return;
-            }
-            Files.createDirectories(folder);
-            Path draft = to.resolveSibling(to.getFileName() + ".draft");
-            Files.writeString(draft, read.text());
-            Files.move(draft, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            LOG.atWarn()
-                    .addKeyValue("file", read.file())
-                    .addKeyValue("err", e)
-                    .log("Saving the last valid version of a rule file failed");
-        }
+    private static String absoluteName(FileRead read) {
+        return read.file().toAbsolutePath().normalize().toString();
     }
 
     private List<RuleGroupSpec> lastGood(FileRead read, List<Quarantined> into) {
@@ -101,20 +78,13 @@ final class Quarantine {
                 read.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
         List<RuleGroupSpec> groups = List.of();
         boolean found = false;
-        Path good = kept(read.file());
-        try {
-            if (Files.exists(good)) {
-                var problems = new Problems();
-                try (var _ = RequestMemory.uncharged()) {
-                    groups = RuleFile.read(name, Files.readString(good), syntax, problems);
-                }
-                found = problems.isEmpty();
+        Optional<String> text = lastValid.read(absoluteName(read));
+        if (text.isPresent()) {
+            var problems = new Problems();
+            try (var _ = RequestMemory.uncharged()) {
+                groups = RuleFile.read(name, text.get(), syntax, problems);
             }
-        } catch (IOException e) {
-            LOG.atError()
-                    .addKeyValue("file", name)
-                    .addKeyValue("err", e)
-                    .log("The last good version of a rule file cannot be read");
+            found = problems.isEmpty();
         }
         Instant at = since.computeIfAbsent(name, _ -> clock.instant());
         into.add(new Quarantined(name, at, found, reason));

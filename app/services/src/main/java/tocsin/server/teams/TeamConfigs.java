@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
+import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
@@ -154,7 +155,8 @@ public final class TeamConfigs {
             for (TeamSource source : sources) {
                 List<TeamDocument> documents = source.documents();
                 Optional<LastValidFiles> files = source.lastValidFolder().map(LastValidFiles::new);
-                files.ifPresent(kept -> kept.retain(documents));
+                files.ifPresent(
+                        kept -> kept.retain(documents.stream().map(TeamDocument::id).toList()));
                 for (TeamDocument document : documents) {
                     if (present.add(document.id()) && !isRunning(document)) {
                         files.ifPresent(kept -> restore(document, kept));
@@ -192,7 +194,8 @@ public final class TeamConfigs {
 
     private void restore(TeamDocument document, LastValidFiles files) {
         if (!newest.containsKey(document.id()) && !running.containsKey(document.id())) {
-            files.read(document)
+            files.read(document.id())
+                    .map(document::withText)
                     .map(this::compile)
                     .filter(old -> objection(old, false).isEmpty())
                     .ifPresent(this::run);
@@ -209,7 +212,7 @@ public final class TeamConfigs {
             CompiledDocument previous = run(compiled);
             rejections.remove(document.id());
             if (previous == null || !previous.document().equals(document)) {
-                files.ifPresent(kept -> kept.write(document));
+                files.ifPresent(kept -> kept.write(document.id(), document.text()));
             }
         } else {
             reject(document, source.describe(document, reason));

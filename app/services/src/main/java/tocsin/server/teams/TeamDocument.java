@@ -48,6 +48,11 @@ public record TeamDocument(
         return new TeamDocument(id, kind, name, owner, true, text, Map.of(), "");
     }
 
+    /// This document with another text, and without an error.
+    TeamDocument withText(String other) {
+        return new TeamDocument(id, kind, name, owner, confined, other, templates, "");
+    }
+
     /// What it may read and route; empty for everything.
     public Optional<Scope> scope() {
         return owner.filter(_ -> confined);

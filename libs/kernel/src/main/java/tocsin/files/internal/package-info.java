@@ -1,0 +1,5 @@
+/// Copies of configuration files in the data directory.
+@NullMarked
+package tocsin.files.internal;
+
+import org.jspecify.annotations.NullMarked;
