@@ -268,12 +268,13 @@ public final class EvaluationMetrics {
         double sum = 0;
         long samples = 0;
         for (Rule rule : of) {
-            sum += seconds(rule.lastDuration());
-            samples += rule.lastSeries();
+            sum += seconds(rule.state().lastDuration());
+            samples += rule.state().lastSeries();
         }
         lastRuleDurations.labelValues(group).set(sum);
         lastSamples.labelValues(group).set((double) samples);
-        List<LateData> late = of.stream().flatMap(rule -> rule.lateData().stream()).toList();
+        List<LateData> late =
+                of.stream().flatMap(rule -> rule.state().lateData().stream()).toList();
         lateSeries.labelValues(group).set(late.stream().mapToInt(LateData::series).sum());
         inputLag.labelValues(group)
                 .set(late.stream().mapToDouble(data -> seconds(data.lag())).max().orElse(0));

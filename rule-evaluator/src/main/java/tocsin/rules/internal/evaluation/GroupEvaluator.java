@@ -65,7 +65,7 @@ public final class GroupEvaluator {
                         .filter(rule -> group.needsOwner(rule) ? tick.owned() : !recorded)
                         .toList();
         if (!tick.again()) {
-            rules.forEach(rule -> rule.definedSince(tick.slot()));
+            rules.forEach(rule -> rule.state().definedSince(tick.slot()));
         }
         var started =
                 new GroupRun(
@@ -130,7 +130,8 @@ public final class GroupEvaluator {
     private Map<Long, LateData> lateData() {
         var lateData = new HashMap<Long, LateData>();
         group.rules()
-                .forEach(rule -> rule.lateData().ifPresent(data -> lateData.put(rule.id(), data)));
+                .forEach(rule ->
+                        rule.state().lateData().ifPresent(data -> lateData.put(rule.id(), data)));
         return lateData;
     }
 
@@ -147,7 +148,7 @@ public final class GroupEvaluator {
             }
         }
         orphans.addAll(before.orphans);
-        previous.values().forEach(rule -> orphans.addAll(rule.abandonedSeries()));
+        previous.values().forEach(rule -> orphans.addAll(rule.state().abandonedSeries()));
     }
 
     private void markOrphansStale(Instant time) {
@@ -157,7 +158,7 @@ public final class GroupEvaluator {
 
     /// Ends the series of a removed group. The delay lets another group continue them first.
     public void retire(Instant removedAt) {
-        group.rules().forEach(rule -> orphans.addAll(rule.abandonedSeries()));
+        group.rules().forEach(rule -> orphans.addAll(rule.state().abandonedSeries()));
         context.loop().after(group.interval().multipliedBy(2), () -> markOrphansStale(removedAt));
     }
 

@@ -82,7 +82,7 @@ public final class GroupRun {
                 begun.set(i);
                 done.set(i);
             } else if (tick.again()) {
-                rule.forgetSeries();
+                rule.state().forgetSeries();
             }
         }
         pump();

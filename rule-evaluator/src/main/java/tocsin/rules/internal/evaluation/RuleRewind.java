@@ -126,11 +126,12 @@ final class RuleRewind {
         }
         if (refold.isPresent()) {
             toSend.add(context.alerting().reconcile(group, rule, refold.get()));
-            rule.lateData(inputs.summary().filter(_ -> expression.tolerance().isPositive()));
-            refold.get().lastFired().ifPresent(rule::fired);
+            rule.state()
+                    .lateData(inputs.summary().filter(_ -> expression.tolerance().isPositive()));
+            refold.get().lastFired().ifPresent(rule.state()::fired);
         }
-        rule.wrote(series.get());
-        rule.lastRewindBegan(began);
+        rule.state().wrote(series.get());
+        rule.state().lastRewindBegan(began);
     }
 
     void close() {

@@ -78,11 +78,11 @@ final class RuleRun {
     }
 
     void start() {
-        if (rule.isFresh() && !rule.formerKey().equals(rule.key())) {
+        if (rule.state().isFresh() && !rule.formerKey().equals(rule.key())) {
             context.stored().adopt(rule);
         }
-        if (rule.hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
-            rule.inherit(context.stored().series(group, rule, tick));
+        if (rule.state().hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
+            rule.state().inherit(context.stored().series(group, rule, tick));
         }
         context.teamQueries().submit(group.spec(), this::query);
     }
@@ -141,7 +141,9 @@ final class RuleRun {
         if (rule.spec() instanceof RuleSpec.Alerting && !tick.again()) {
             context.stored().freeze(rule, group.interval(), tick.slot());
         }
-        rule.history().add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, NO_DATA));
+        rule.state()
+                .history()
+                .add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, NO_DATA));
         done.run();
     }
 
@@ -159,12 +161,12 @@ final class RuleRun {
                         late);
         AlertingRules.Outcome outcome = context.alerting().apply(evaluation, result.alerts());
         context.send(List.of(outcome.toSend()));
-        rule.lateData(result.inputs().summary().filter(_ -> outcome.holds()));
+        rule.state().lateData(result.inputs().summary().filter(_ -> outcome.holds()));
         if (outcome.fires()) {
-            rule.fired(tick.slot());
+            rule.state().fired(tick.slot());
         }
         overtaken = outcome.overtaken();
-        return rule.awaitsRestoration() ? List.of() : outcome.samples();
+        return rule.state().awaitsRestoration() ? List.of() : outcome.samples();
     }
 
     /// An unexpected exception in one rule must not stop its group.
@@ -182,8 +184,8 @@ final class RuleRun {
         var batch = new ArrayList<>(samples);
         Set<Labels> live = HashSet.newHashSet(samples.size());
         samples.forEach(sample -> live.add(sample.labels()));
-        if (!overtaken && !rule.awaitsRestoration()) {
-            for (Labels series : rule.written()) {
+        if (!overtaken && !rule.state().awaitsRestoration()) {
+            for (Labels series : rule.state().written()) {
                 if (!live.contains(series)) {
                     batch.add(new Sample(series, sampleMillis, StaleMarker.VALUE));
                 }
@@ -232,18 +234,18 @@ final class RuleRun {
             return;
         }
         Duration took = took();
-        rule.wrote(series);
+        rule.state().wrote(series);
         if (overtaken || !permitted.getAsBoolean()) {
-            rule.forgetSeries();
+            rule.state().forgetSeries();
         }
-        rule.succeeded(tick.slot(), took, series.size());
+        rule.state().succeeded(tick.slot(), took, series.size());
         note(series.size(), "");
         context.metrics().ruleTook(took);
         end();
     }
 
     private void end() {
-        if (rule.isRestoredNow()) {
+        if (rule.state().isRestoredNow()) {
             RuleSpec.Alerting spec = (RuleSpec.Alerting) rule.spec();
             context.io()
                     .execute(() -> {
@@ -309,14 +311,15 @@ final class RuleRun {
             context.resendFiring(group, rule, tick);
         }
         Duration took = took();
-        rule.failed(tick.slot(), took, error);
+        rule.state().failed(tick.slot(), took, error);
         note(0, error);
         context.metrics().ruleTook(took);
         end();
     }
 
     private void note(int series, String error) {
-        rule.history()
+        rule.state()
+                .history()
                 .add(
                         new EvaluationHistory.Evaluation(
                                 tick.slot(), started, took(), samplesIn, series, error, ""));

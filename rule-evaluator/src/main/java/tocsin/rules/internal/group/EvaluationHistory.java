@@ -39,8 +39,10 @@ public final class EvaluationHistory {
         evaluations.addFirst(evaluation);
     }
 
-    public void continueFrom(EvaluationHistory before) {
-        evaluations.addAll(before.evaluations);
+    EvaluationHistory copy() {
+        var copy = new EvaluationHistory();
+        copy.evaluations.addAll(evaluations);
+        return copy;
     }
 
     public List<Evaluation> newestFirst() {

@@ -48,7 +48,7 @@ public final class RuleGroup {
         this.queryOffset = spec.queryOffset().orElse(settings.queryOffset());
         this.storage = storage;
         this.shadow = shadow;
-        rules.forEach(rule -> rule.withheld(shadow));
+        rules.forEach(rule -> rule.state().withheld(shadow));
     }
 
     /// A hash of parts of a definition, which is the same on all members.

@@ -104,8 +104,8 @@ public final class StateRecovery {
             context.stored().forget(rule, Collections.min(List.of(added, ownProgress)));
             return;
         }
-        if (rule.isFresh()) {
-            rule.cancelRestoration();
+        if (rule.state().isFresh()) {
+            rule.state().cancelRestoration();
         }
 
         if (!source.equals(group.key())) {
@@ -158,7 +158,7 @@ public final class StateRecovery {
                 && new TimerRestoration(context.settings().operation().restoration())
                         .concerns(alerting.holdFor())
                 && context.stored().active(rule.key()).isEmpty()) {
-            rule.awaitRestoration(since);
+            rule.state().awaitRestoration(since);
         }
     }
 }

@@ -139,7 +139,8 @@ final class CatchUpPlanner {
             plannedTo = missed.getLast();
             if (ticks.isEmpty()) {
                 // A rewind would undo the policy.
-                group.rules().forEach(rule -> rule.neverRewindBefore(plannedTo.plusMillis(1)));
+                group.rules()
+                        .forEach(rule -> rule.state().neverRewindBefore(plannedTo.plusMillis(1)));
             }
         }
         if (frozen > 0) {
@@ -196,7 +197,8 @@ final class CatchUpPlanner {
         Instant now = context.loop().now();
         group.rules()
                 .forEach(rule ->
-                        rule.history()
+                        rule.state()
+                                .history()
                                 .add(
                                         EvaluationHistory.Evaluation.skipped(
                                                 plannedTo,
@@ -209,7 +211,7 @@ final class CatchUpPlanner {
         int failed =
                 (int)
                         group.rules().stream()
-                                .filter(rule -> rule.health() == RuleHealth.ERROR)
+                                .filter(rule -> rule.state().health() == RuleHealth.ERROR)
                                 .count();
         Duration late = Duration.between(run.tick().slot(), run.started());
         unpublished.add(

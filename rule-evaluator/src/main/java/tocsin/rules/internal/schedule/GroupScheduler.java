@@ -127,7 +127,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     public boolean isUpToDate() {
         return !hasMissedEvaluations()
                 && group.rules().stream()
-                        .noneMatch(rule -> rule.awaitsRestoration() && !rule.isFresh());
+                        .noneMatch(rule ->
+                                rule.state().awaitsRestoration() && !rule.state().isFresh());
     }
 
     private boolean hasMissedEvaluations() {
@@ -165,7 +166,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             startedThrough = before.startedThrough;
             finishedThrough = before.finishedThrough;
         } else {
-            group.rules().forEach(rule -> rule.neverRewindBefore(context.loop().now()));
+            group.rules().forEach(rule -> rule.state().neverRewindBefore(context.loop().now()));
         }
     }
 
@@ -177,7 +178,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             finishedThrough = startedThrough;
         }
         rewinder.evaluating(group, startedThrough);
-        group.rules().forEach(rule -> rule.definedSince(now));
+        group.rules().forEach(rule -> rule.state().definedSince(now));
         context.metrics().groupStarted(group.key(), interval, group.rules().size());
         barrier.begins(group.key(), slots, last.plus(interval));
         refresh();
@@ -200,8 +201,9 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         Instant lastEvaluation = Collections.max(List.of(restoredTo, Instant.EPOCH));
         group.rules()
                 .forEach(rule ->
-                        rule.unconfirmedSince(
-                                lastEvaluation.minus(ClusterTiming.DEFAULT.syncTimeout())));
+                        rule.state()
+                                .unconfirmedSince(
+                                        lastEvaluation.minus(ClusterTiming.DEFAULT.syncTimeout())));
         String stateKey = recovery.stateKey();
         context.progress()
                 .of(stateKey)
@@ -223,7 +225,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     /// Writes no stale markers, because the new owner continues the series.
     @Override
     public void ownershipLost() {
-        group.rules().stream().filter(group::needsOwner).forEach(Rule::disown);
+        group.rules().stream().filter(group::needsOwner).forEach(rule -> rule.state().disown());
         group.alertingRules().forEach(context.stored()::disown);
         knowsSeries &= !group.isShared();
         planner.reset();

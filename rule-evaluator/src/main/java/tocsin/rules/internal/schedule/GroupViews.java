@@ -63,15 +63,15 @@ final class GroupViews {
                 rule.spec(),
                 rule.expression().canonical(),
                 state(rule, alerts),
-                rule.health().word(),
-                rule.lastError(),
-                rule.lastEvaluation(),
-                rule.lastDuration(),
+                rule.state().health().word(),
+                rule.state().lastError(),
+                rule.state().lastEvaluation(),
+                rule.state().lastDuration(),
                 alerts,
                 new History(
-                        rule.history().newestFirst().stream().map(GroupViews::of).toList(),
+                        rule.state().history().newestFirst().stream().map(GroupViews::of).toList(),
                         rule.matchedNothing(),
-                        rule.lastFired()),
+                        rule.state().lastFired()),
                 context.progress().lateData(stateKey, rule),
                 context.stored().late(rule.keyIn(stateKey)));
     }
@@ -97,6 +97,6 @@ final class GroupViews {
         if (!alerts.isEmpty()) {
             return "pending";
         }
-        return rule.lastEvaluation().isPresent() ? "inactive" : "unknown";
+        return rule.state().lastEvaluation().isPresent() ? "inactive" : "unknown";
     }
 }

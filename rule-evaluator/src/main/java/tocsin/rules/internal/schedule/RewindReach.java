@@ -54,7 +54,7 @@ final class RewindReach {
             if (context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK) {
                 Instant since =
                         context.progress().evaluatedSince(recovery.stateKey(), group.rulesHash());
-                group.rules().forEach(rule -> rule.definedSince(since));
+                group.rules().forEach(rule -> rule.state().definedSince(since));
             }
         }
     }
@@ -80,8 +80,10 @@ final class RewindReach {
                         .plus(group.queryOffset());
         long complete = members.completeSince();
         return ownership.isDegraded() || complete == SampleCoverage.ALL || reach.isZero()
-                ? rule.definedSince()
+                ? rule.state().definedSince()
                 : Collections.max(
-                        List.of(rule.definedSince(), Instant.ofEpochMilli(complete).plus(reach)));
+                        List.of(
+                                rule.state().definedSince(),
+                                Instant.ofEpochMilli(complete).plus(reach)));
     }
 }

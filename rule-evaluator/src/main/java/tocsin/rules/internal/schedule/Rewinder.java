@@ -197,7 +197,7 @@ final class Rewinder implements LateSamples {
 
     @Override
     public Predicate<Labels> lagged(Rule rule) {
-        return lagged.since(rule.lastRewindBegan());
+        return lagged.since(rule.state().lastRewindBegan());
     }
 
     @Override

@@ -240,7 +240,9 @@ public final class AlertingRules {
         boolean minority = isInMinority(evaluation);
         boolean cutOff = minority && evaluation.late().isCutOffSince(tick.slot().minus(interval));
         boolean keepsAlive =
-                minority && !quiet && rule.keepAlive(tick.slot(), settings.get().resendDelay());
+                minority
+                        && !quiet
+                        && rule.state().keepAlive(tick.slot(), settings.get().resendDelay());
         for (Change change : changes) {
             boolean known = !change.isNews();
             boolean provisional = minority && known && change.after().firedAt().isPresent();
@@ -265,8 +267,8 @@ public final class AlertingRules {
             fires |= change.after().firedAt().isPresent();
         }
         if (!quiet) {
-            rule.unconfirmedSince(Instant.MAX);
-            rule.withheld(evaluation.group().isShadow());
+            rule.state().unconfirmedSince(Instant.MAX);
+            rule.state().withheld(evaluation.group().isShadow());
         }
         boolean holds = changes.stream().anyMatch(change -> change.after().hold().isPresent());
         return new Outcome(samples, batch, fires, holds, overtaken);
@@ -349,7 +351,7 @@ public final class AlertingRules {
         boolean sent = alert.lastSentAt().isPresent();
         AlertTimeline past = timelines.get(evaluation.rule().key(), alert.labels().fingerprint());
         if (sent
-                && !resolved.firedAt().isAfter(evaluation.rule().unconfirmedSince())
+                && !resolved.firedAt().isAfter(evaluation.rule().state().unconfirmedSince())
                 && !past.wasSentLate(
                         new Span(resolved.firedAt(), resolved.resolvedAt()), states.now())) {
             batch.add(alert, evaluation.slot());
@@ -380,7 +382,7 @@ public final class AlertingRules {
     /// Whether the alert fired in shadow mode, or fired or resolved just before this member took
     /// over its group.
     private static boolean isUnconfirmed(Evaluation evaluation, RuleAlert alert) {
-        if (evaluation.rule().wasWithheld() && RuleAlerts.isFiring(alert)) {
+        if (evaluation.rule().state().wasWithheld() && RuleAlerts.isFiring(alert)) {
             return true;
         }
         Instant changed =
@@ -389,7 +391,7 @@ public final class AlertingRules {
                     case AlertState.Resolved resolved -> resolved.resolvedAt();
                     case null, default -> Instant.MIN;
                 };
-        return changed.isAfter(evaluation.rule().unconfirmedSince());
+        return changed.isAfter(evaluation.rule().state().unconfirmedSince());
     }
 
     /// The firing alerts to resend for a rule whose evaluation failed or is still running, so that
@@ -445,7 +447,7 @@ public final class AlertingRules {
                             refold,
                             states.get(rule.key(), alert),
                             timelines.get(rule.key(), alert),
-                            rule.unconfirmedSince(),
+                            rule.state().unconfirmedSince(),
                             states.now());
             outcome.apply(Optional.ofNullable(tracks.get(alert)), batch)
                     .ifPresent(result -> {

@@ -182,7 +182,7 @@ public final class StoredAlerts {
         int restored = 0;
         for (RuleAlert alert : states.of(rule.key()).values()) {
             Optional<AlertState> before =
-                    TimerRestoration.restored(alert, activeSince, rule.awaitsSince());
+                    TimerRestoration.restored(alert, activeSince, rule.state().awaitsSince());
             if (before.isPresent()) {
                 states.put(rule.key(), RuleAlerts.evaluated(alert, before, slot));
                 restored++;
