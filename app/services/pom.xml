@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

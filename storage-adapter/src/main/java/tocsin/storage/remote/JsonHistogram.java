@@ -1,5 +1,7 @@
 package tocsin.storage.remote;
 
+import static tocsin.storage.remote.internal.QueryResponse.number;
+
 import com.fasterxml.jackson.databind.JsonNode;
 
 import tocsin.promql.histogram.Bounds;
@@ -71,10 +73,6 @@ final class JsonHistogram {
             }
         }
         return histogram.custom();
-    }
-
-    private static double number(JsonNode text) {
-        return QueryAnswer.number(text.asText());
     }
 
     private Optional<FloatHistogram> exponential(int schema) {

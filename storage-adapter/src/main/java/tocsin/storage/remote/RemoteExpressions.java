@@ -23,13 +23,14 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.promql.Selectors;
+import tocsin.storage.remote.internal.QueryRequest;
 import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,7 +158,7 @@ public final class RemoteExpressions implements Expressions {
             } catch (IllegalArgumentException e) {
                 throw new EvaluationException(String.valueOf(e.getMessage()), e);
             }
-            return request("query", form(query, "&time=" + seconds(atMillis)), false);
+            return request(QueryRequest.instant(query, Instant.ofEpochMilli(atMillis)), false);
         }
     }
 
@@ -173,33 +174,23 @@ public final class RemoteExpressions implements Expressions {
 
     /// Runs an instant query whose result is a matrix.
     List<Sample> matrix(String query, long atMillis) throws EvaluationException {
-        return request("query", form(query, "&time=" + seconds(atMillis)), true);
+        return request(QueryRequest.instant(query, Instant.ofEpochMilli(atMillis)), true);
     }
 
     List<Sample> range(String query, long from, long to, long step) throws EvaluationException {
-        String times = "&start=" + seconds(from) + "&end=" + seconds(to) + "&step=" + seconds(step);
-        return request("query_range", form(query, times), true);
+        String seconds = BigDecimal.valueOf(step, 3).toPlainString();
+        return request(
+                QueryRequest.range(
+                        query, Instant.ofEpochMilli(from), Instant.ofEpochMilli(to), seconds),
+                true);
     }
 
-    private String form(String query, String times) {
-        return "query="
-                + URLEncoder.encode(query, StandardCharsets.UTF_8)
-                + times
-                + "&timeout="
-                + settings.timeout().toMillis()
-                + "ms";
-    }
-
-    private static String seconds(long millis) {
-        return BigDecimal.valueOf(millis, 3).toPlainString();
-    }
-
-    private List<Sample> request(String endpoint, String form, boolean matrix)
-            throws EvaluationException {
+    private List<Sample> request(QueryRequest request, boolean matrix) throws EvaluationException {
+        String form = request.form() + "&timeout=" + settings.timeout().toMillis() + "ms";
         var failures = new StringBuilder();
         for (URI server : settings.servers()) {
             try {
-                Transport.Answer answer = query(server, endpoint, form);
+                Transport.Answer answer = query(server, request.endpoint(), form);
                 if (answer.status() / 100 != 5 && answer.status() != 429) {
                     return parse(server, answer, matrix);
                 }
@@ -218,10 +209,7 @@ public final class RemoteExpressions implements Expressions {
             throws IOException, EvaluationException {
         try (MemoryLease lease = memory.lease()) {
             lease.grow(PARSED_SIZE * response.body().length);
-            String shown = Transport.shown(server);
-            return matrix
-                    ? QueryAnswer.readMatrix(shown, response, settings.partial())
-                    : QueryAnswer.read(shown, response, settings.partial());
+            return QueryAnswer.read(Transport.shown(server), response, settings.partial(), matrix);
         } catch (MemoryLimitException e) {
             throw tooLarge(e);
         }

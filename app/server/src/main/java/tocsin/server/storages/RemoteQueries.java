@@ -1,11 +1,7 @@
 package tocsin.server.storages;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import jakarta.ws.rs.core.Response;
 
-import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.eval.QueryException;
@@ -15,25 +11,23 @@ import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 import tocsin.server.ui.graph.QueryResult.Point;
 import tocsin.server.ui.graph.QueryResult.Series;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Sends the console's queries to a storage that has the Prometheus query API.
 public final class RemoteQueries implements ConfinableQueries {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Set<String> RESULT_TYPES = Set.of("scalar", "string", "vector", "matrix");
 
     /// The parsed response takes many times this much memory.
     private static final int MAX_RESPONSE_MIB = 8;
@@ -83,30 +77,22 @@ public final class RemoteQueries implements ConfinableQueries {
 
     @Override
     public QueryResult instant(String query, Instant at) {
-        return send("query", query, "&time=" + seconds(at));
+        return send(QueryRequest.instant(rewrite.apply(query), at));
     }
 
     @Override
     public QueryResult range(String query, Instant start, Instant end, Duration step) {
-        return send(
-                "query_range",
-                query,
-                "&start=" + seconds(start) + "&end=" + seconds(end) + "&step=" + step.toSeconds());
+        String seconds = String.valueOf(step.toSeconds());
+        return send(QueryRequest.range(rewrite.apply(query), start, end, seconds));
     }
 
-    private static String seconds(Instant time) {
-        return BigDecimal.valueOf(time.toEpochMilli(), 3).toPlainString();
-    }
-
-    private QueryResult send(String endpoint, String query, String times) {
-        byte[] form =
-                ("query=" + URLEncoder.encode(rewrite.apply(query), StandardCharsets.UTF_8) + times)
-                        .getBytes(StandardCharsets.UTF_8);
+    private QueryResult send(QueryRequest request) {
+        byte[] form = request.form().getBytes(StandardCharsets.UTF_8);
         try (Response response =
                 forwarding
                         .forward(
                                 "POST",
-                                "api/v1/" + endpoint,
+                                "api/v1/" + request.endpoint(),
                                 null,
                                 new ByteArrayInputStream(form),
                                 () -> scope)
@@ -122,58 +108,32 @@ public final class RemoteQueries implements ConfinableQueries {
             throw failure(
                     "the result is larger than " + MAX_RESPONSE_MIB + " MiB; select fewer series");
         }
-        String unexpected =
-                "the response (status "
-                        + status
-                        + ") is not a query result: "
-                        + RemoteErrors.reason(body);
-        JsonNode json;
+        QueryResponse response = QueryResponse.of(body);
+        if (!response.isSuccess() && !response.error().isEmpty()) {
+            throw failure(response.error());
+        }
+        if (!response.isSuccess() || !RESULT_TYPES.contains(response.resultType())) {
+            throw failure(
+                    "the response (status %d) is not a query result: %s"
+                            .formatted(status, RemoteErrors.reason(body)));
+        }
+        var series = new ArrayList<Series>();
         try {
-            json = JSON.readTree(body);
-        } catch (IOException _) {
-            throw failure(unexpected);
+            response.forEachSeries(each ->
+                    series.add(
+                            new Series(
+                                    each.labels(),
+                                    each.points().stream().map(RemoteQueries::point).toList())));
+        } catch (IOException e) {
+            throw failure(String.valueOf(e.getMessage()));
         }
-        if (!json.path("status").asText().equals("success")) {
-            throw failure(json.path("error").asText(unexpected));
-        }
-        String type = json.at("/data/resultType").asText();
-        JsonNode result = json.at("/data/result");
-        List<Series> series =
-                switch (type) {
-                    case "scalar", "string" ->
-                            List.of(new Series(Labels.EMPTY, List.of(point(result))));
-                    case "vector", "matrix" ->
-                            result.valueStream().map(RemoteQueries::series).toList();
-                    default -> throw failure(unexpected);
-                };
         return new QueryResult(
-                type, series, texts(json.path("warnings")), texts(json.path("infos")));
+                response.resultType(), series, response.warnings(), response.infos());
     }
 
-    private static Series series(JsonNode json) {
-        var labels = new HashMap<String, String>();
-        json.path("metric").forEachEntry((name, value) -> labels.put(name, value.asText()));
-        Stream<JsonNode> single = Stream.of("value", "histogram").filter(json::has).map(json::path);
-        Stream<JsonNode> many =
-                Stream.of("values", "histograms").flatMap(name -> json.path(name).valueStream());
-        return new Series(
-                Labels.of(labels),
-                Stream.concat(single, many)
-                        .map(RemoteQueries::point)
-                        .sorted(Comparator.comparingLong(Point::millis))
-                        .toList());
-    }
-
-    private static Point point(JsonNode pair) {
-        JsonNode value = pair.path(1);
-        return new Point(
-                Math.round(pair.path(0).asDouble() * 1e3),
-                value.isObject() ? value.toString() : value.asText(),
-                value.isObject());
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+    private static Point point(QueryResponse.Point point) {
+        String text = point.isHistogram() ? point.value().toString() : point.value().asText();
+        return new Point(point.millis(), text, point.isHistogram());
     }
 
     private static QueryException failure(String reason) {

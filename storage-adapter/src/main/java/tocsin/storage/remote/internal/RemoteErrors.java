@@ -1,17 +1,12 @@
 package tocsin.storage.remote.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /// Describes a failed request to a remote storage in one line.
 public final class RemoteErrors {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /// Only the start of a longer body is examined.
     private static final int MAX_BODY_BYTES = 64 << 10;
 
@@ -33,20 +28,20 @@ public final class RemoteErrors {
 
     /// Whether a body is an error in the format of Prometheus's API.
     public static boolean isPrometheusError(byte[] body) {
-        return !json(body).path("errorType").asText().isEmpty();
+        return !response(body).errorType().isEmpty();
     }
 
     /// The message in a JSON error of Prometheus, Google or Amazon, or else the body's text.
     public static String reason(byte[] body) {
-        JsonNode root = json(body);
+        QueryResponse response = response(body);
         String message =
                 Stream.of("/error", "/error/message", "/message")
-                        .map(root::at)
+                        .map(response.json()::at)
                         .filter(JsonNode::isTextual)
                         .map(JsonNode::asText)
                         .findFirst()
                         .orElseGet(() -> start(body));
-        String type = root.path("errorType").asText();
+        String type = response.errorType();
         String line =
                 (type.isEmpty() ? message : type + ": " + message)
                         .replaceAll("[\\s\\p{Cntrl}]+", " ")
@@ -63,11 +58,7 @@ public final class RemoteErrors {
         return new String(body, 0, Math.min(body.length, MAX_BODY_BYTES), StandardCharsets.UTF_8);
     }
 
-    private static JsonNode json(byte[] body) {
-        try {
-            return JSON.readTree(start(body));
-        } catch (IOException _) {
-            return MissingNode.getInstance();
-        }
+    private static QueryResponse response(byte[] body) {
+        return QueryResponse.of(start(body).getBytes(StandardCharsets.UTF_8));
     }
 }

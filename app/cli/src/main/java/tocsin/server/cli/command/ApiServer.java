@@ -8,6 +8,8 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
 import tocsin.http.Redaction;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.url.WebUrl;
 import tocsin.version.Version;
 
@@ -46,6 +48,11 @@ public final class ApiServer implements AutoCloseable {
     public record Response(int status, String body) {
         boolean isSuccess() {
             return status / 100 == 2;
+        }
+
+        /// The body, as a response of Prometheus's API.
+        public QueryResponse asPrometheus() {
+            return QueryResponse.of(body.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -102,9 +109,10 @@ public final class ApiServer implements AutoCloseable {
         return send("Post", path, "application/json", body);
     }
 
-    /// Posts an encoded form.
-    public Response postForm(String path, String body) {
-        return send("Post", path, "application/x-www-form-urlencoded", body);
+    /// Posts a PromQL query.
+    public Response query(QueryRequest request) {
+        String path = "/api/v1/" + request.endpoint();
+        return send("Post", path, "application/x-www-form-urlencoded", request.form());
     }
 
     /// Sends a `GET` request, and streams a successful response that can pause for `extraTimeout`.

@@ -1,6 +1,5 @@
 package tocsin.server.cli.query;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import picocli.CommandLine.Option;
@@ -12,6 +11,7 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
+import tocsin.storage.remote.internal.QueryResponse;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -43,31 +43,23 @@ public abstract class PromQuery implements Callable<Integer> {
     /// Returns the data of a successful response.
     final JsonNode ask(String path, List<Entry<String, String>> parameters) {
         ApiServer http = globals.server(server);
-        return data(http.get(path + QueryString.of(parameters)), globals);
+        return successful(http.get(path + QueryString.of(parameters)), globals).data();
     }
 
-    /// Returns the data of a successful response and prints its warnings to standard error.
-    public static JsonNode data(Response response, Globals globals) {
-        JsonNode body = json(response);
-        if (!body.path("status").asText().equals("success")) {
-            String why =
-                    body.has("error")
-                            ? body.path("errorType").asText() + ": " + body.path("error").asText()
-                            : "server answered " + response.status();
-            throw new CommandException("query error: " + why);
+    /// Reads a successful response and prints its warnings to standard error.
+    public static QueryResponse successful(Response response, Globals globals) {
+        QueryResponse body = response.asPrometheus();
+        if (!body.isSuccess()) {
+            String reason =
+                    body.error().isEmpty()
+                            ? "server answered " + response.status()
+                            : body.errorType() + ": " + body.error();
+            throw new CommandException("query error: " + reason);
         }
-        for (JsonNode warning : body.path("warnings")) {
-            globals.streams().err().print("warning: " + warning.asText() + "\n");
+        for (String warning : body.warnings()) {
+            globals.streams().err().print("warning: " + warning + "\n");
         }
-        return body.path("data");
-    }
-
-    private static JsonNode json(Response response) {
-        try {
-            return Json.MAPPER.readTree(response.body());
-        } catch (JsonProcessingException e) {
-            throw new CommandException("query error: server answered " + response.status());
-        }
+        return body;
     }
 
     final int print(JsonNode json, String text) {

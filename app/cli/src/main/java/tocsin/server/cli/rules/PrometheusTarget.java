@@ -1,26 +1,25 @@
 package tocsin.server.cli.rules;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 
-import tocsin.labels.Labels;
-import tocsin.labels.LabelsBuilder;
 import tocsin.promql.eval.QueryException;
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.QueryString;
-import tocsin.server.cli.output.Json;
-import tocsin.server.cli.output.Output;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.rulecheck.CheckTarget;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
+import tocsin.storage.remote.internal.QueryResponse.Point;
+import tocsin.storage.remote.internal.QueryResponse.Series;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Reads live data through Prometheus's HTTP API, which Tocsin has too.
 final class PrometheusTarget implements CheckTarget {
@@ -30,7 +29,7 @@ final class PrometheusTarget implements CheckTarget {
 
     private final ApiServer server;
     private final Map<String, Set<String>> types = new HashMap<>();
-    private final String time;
+    private final Instant time;
 
     /// Takes the time of all queries from the server, whose clock may differ.
     ///
@@ -38,15 +37,11 @@ final class PrometheusTarget implements CheckTarget {
     PrometheusTarget(ApiServer server) {
         this.server = server;
         try {
-            JsonNode now =
-                    result(List.of(Map.entry("query", "vector(time())")))
-                            .path(0)
-                            .path("value")
-                            .path(0);
-            if (!now.isNumber()) {
-                throw new QueryException("it has no result");
-            }
-            this.time = now.decimalValue().toPlainString();
+            this.time =
+                    series(send(QueryRequest.instant("vector(time())"))).stream()
+                            .flatMap(series -> times(series).stream())
+                            .findFirst()
+                            .orElseThrow(() -> new QueryException("it has no result"));
         } catch (QueryException e) {
             throw new CommandException(
                     "--url: the server cannot evaluate a query: " + e.getMessage());
@@ -55,22 +50,24 @@ final class PrometheusTarget implements CheckTarget {
 
     @Override
     public List<Value> query(String expression) {
-        JsonNode result = result(List.of(Map.entry("query", expression), Map.entry("time", time)));
-        if (result.path(0).isNumber()) {
-            return List.of(new Value(Labels.EMPTY, number(result)));
-        }
-        return Output.list(result).stream().map(PrometheusTarget::value).toList();
+        QueryResponse response = send(QueryRequest.instant(expression, time));
+        boolean matrix = response.resultType().equals("matrix");
+        return series(response).stream()
+                .map(each ->
+                        matrix
+                                ? new Value(each.labels(), Double.NaN, times(each))
+                                : new Value(each.labels(), each.points().getFirst().numberOrNaN()))
+                .toList();
     }
 
-    private JsonNode result(List<Map.Entry<String, String>> parameters) {
-        ApiServer.Response response =
-                server.postForm("/api/v1/query", QueryString.of(parameters).substring(1));
-        JsonNode body = json(response);
-        if (body.path("status").asText().equals("success")) {
-            return body.path("data").path("result");
+    private QueryResponse send(QueryRequest request) {
+        ApiServer.Response response = server.query(request);
+        QueryResponse body = response.asPrometheus();
+        if (body.isSuccess()) {
+            return body;
         }
-        if (QUERY_ERRORS.contains(body.path("errorType").asText())) {
-            throw new QueryException(body.path("error").asText());
+        if (QUERY_ERRORS.contains(body.errorType())) {
+            throw new QueryException(body.error());
         }
         throw new CommandException(
                 "--url: the server answered a query with status "
@@ -81,27 +78,20 @@ final class PrometheusTarget implements CheckTarget {
                             case 200, 404, 405 ->
                                     "; expected the address of Tocsin or of a Prometheus API,"
                                             + " without /api/v1";
-                            default -> body.has("error") ? ": " + body.path("error").asText() : "";
+                            default -> body.error().isEmpty() ? "" : ": " + body.error();
                         });
     }
 
-    private static Value value(JsonNode series) {
-        var labels = new LabelsBuilder();
-        series.path("metric")
-                .properties()
-                .forEach(each -> labels.set(each.getKey(), each.getValue().asText()));
-        List<Instant> times =
-                Stream.of("values", "histograms")
-                        .flatMap(field -> Output.list(series.path(field)).stream())
-                        .map(point ->
-                                Instant.ofEpochMilli(Math.round(point.path(0).asDouble() * 1_000)))
-                        .sorted()
-                        .toList();
-        return new Value(labels.build(), number(series.path("value")), times);
+    private static List<Series> series(QueryResponse response) {
+        try {
+            return response.series();
+        } catch (IOException e) {
+            throw new QueryException(String.valueOf(e.getMessage()));
+        }
     }
 
-    private static double number(JsonNode point) {
-        return point.path(1).asDouble(Double.NaN);
+    private static List<Instant> times(Series series) {
+        return series.points().stream().map(Point::millis).map(Instant::ofEpochMilli).toList();
     }
 
     @Override
@@ -128,14 +118,8 @@ final class PrometheusTarget implements CheckTarget {
             throw new CommandException(
                     "--url: the server answered " + path + " with status " + response.status());
         }
-        return response.status() == 200 ? json(response) : MissingNode.getInstance();
-    }
-
-    private static JsonNode json(ApiServer.Response response) {
-        try {
-            return Json.MAPPER.readTree(response.body());
-        } catch (JsonProcessingException _) {
-            return MissingNode.getInstance();
-        }
+        return response.status() == 200
+                ? response.asPrometheus().json()
+                : MissingNode.getInstance();
     }
 }

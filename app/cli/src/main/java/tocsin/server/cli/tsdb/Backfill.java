@@ -1,7 +1,5 @@
 package tocsin.server.cli.tsdb;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.promql.value.SampleBuffer;
@@ -10,12 +8,15 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.block.BlockNames;
 import tocsin.storage.block.SeriesBlock;
+import tocsin.storage.remote.internal.QueryResponse;
+import tocsin.storage.remote.internal.QueryResponse.Point;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -49,42 +50,31 @@ final class Backfill {
         }
     }
 
-    /// Adds the result of a range query. Native histograms are skipped, as in promtool.
-    void take(JsonNode result, RuleSpec.Recording rule) throws IOException {
-        for (JsonNode each : result) {
-            JsonNode values = each.path("values");
-            if (values.isEmpty()) {
-                continue;
-            }
-            if (held > 0 && held + values.size() > MAX_SAMPLES) {
-                write();
-            }
-            Column column =
-                    series.computeIfAbsent(labels(each.path("metric"), rule), _ -> new Column());
-            for (JsonNode pair : values) {
-                long time = pair.path(0).decimalValue().movePointRight(3).longValue();
-                column.values.put(time, number(pair.path(1).asText()));
-            }
-            held += values.size();
+    /// Adds a series of a range query. Native histograms are skipped, as in promtool.
+    void take(QueryResponse.Series result, RuleSpec.Recording rule) throws IOException {
+        List<Point> floats = result.points().stream().filter(each -> !each.isHistogram()).toList();
+        if (floats.isEmpty()) {
+            return;
         }
+        if (held > 0 && held + floats.size() > MAX_SAMPLES) {
+            write();
+        }
+        Column column = series.computeIfAbsent(labels(result.labels(), rule), _ -> new Column());
+        floats.forEach(point -> column.values.put(point.millis(), number(point)));
+        held += floats.size();
     }
 
-    private static Labels labels(JsonNode metric, RuleSpec.Recording rule) {
-        var labels = new LabelsBuilder();
-        metric.properties().forEach(label -> labels.set(label.getKey(), label.getValue().asText()));
+    private static Labels labels(Labels metric, RuleSpec.Recording rule) {
+        LabelsBuilder labels = metric.toBuilder();
         rule.labels().forEach(labels::set);
         return labels.set(Labels.METRIC_NAME, rule.name()).build();
     }
 
-    private static double number(String text) {
+    private static double number(Point point) {
         try {
-            return switch (text) {
-                case "+Inf" -> Double.POSITIVE_INFINITY;
-                case "-Inf" -> Double.NEGATIVE_INFINITY;
-                default -> Double.parseDouble(text);
-            };
+            return QueryResponse.number(point.value());
         } catch (NumberFormatException e) {
-            throw new CommandException("query error: not a number: \"" + text + "\"");
+            throw new CommandException("query error: not a number: " + point.value());
         }
     }
 

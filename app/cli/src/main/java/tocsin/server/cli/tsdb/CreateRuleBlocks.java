@@ -1,7 +1,5 @@
 package tocsin.server.cli.tsdb;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,20 +16,19 @@ import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.query.PromQuery;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -176,20 +173,11 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         while (!at.isAfter(last)) {
             Instant next = at.plus(asked.every().multipliedBy(MAX_STEPS));
             Instant until = next.isAfter(last) ? last : next.minus(asked.every());
-            var parameters =
-                    List.of(
-                            Map.entry("query", query),
-                            Map.entry("start", seconds(at)),
-                            Map.entry("end", seconds(until)),
-                            Map.entry("step", DurationText.format(asked.every())));
-            String form = QueryString.of(parameters).substring(1);
-            JsonNode data;
+            var request = QueryRequest.range(query, at, until, DurationText.format(asked.every()));
             try {
-                data = PromQuery.data(http.postForm("/api/v1/query_range", form), globals);
-                if (!data.path("resultType").asText().equals("matrix")) {
-                    throw new CommandException("query error: the result is not a matrix");
+                for (QueryResponse.Series series : matrix(http.query(request))) {
+                    blocks.take(series, asked.rule());
                 }
-                blocks.take(data.path("result"), asked.rule());
             } catch (CommandException e) {
                 throw new CommandException(asked.place() + ": " + e.getMessage());
             }
@@ -197,10 +185,15 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         }
     }
 
-    private static String seconds(Instant time) {
-        return BigDecimal.valueOf(time.getEpochSecond())
-                .add(BigDecimal.valueOf(time.getNano(), 9))
-                .stripTrailingZeros()
-                .toPlainString();
+    private List<QueryResponse.Series> matrix(ApiServer.Response response) {
+        QueryResponse body = PromQuery.successful(response, globals);
+        if (!body.resultType().equals("matrix")) {
+            throw new CommandException("query error: the result is not a matrix");
+        }
+        try {
+            return body.series();
+        } catch (IOException e) {
+            throw new CommandException("query error: " + e.getMessage());
+        }
     }
 }

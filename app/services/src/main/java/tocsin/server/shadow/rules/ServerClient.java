@@ -1,39 +1,33 @@
 package tocsin.server.shadow.rules;
 
+import static tocsin.storage.remote.internal.QueryResponse.labels;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 
 import tocsin.config.ShadowRules;
 import tocsin.http.HttpSender;
-import tocsin.labels.Labels;
-import tocsin.promql.maths.GoNumber;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// Reads from a Prometheus or vmalert, trying its replicas in order. It never writes.
 public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int OK = 200;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_ERROR = 200;
@@ -44,7 +38,7 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
     }
 
     private Server fetch(URI replica) throws IOException {
-        JsonNode groups = data(get(replica, "rules")).path("groups");
+        JsonNode groups = read(get(replica, "rules")).data().path("groups");
         if (!groups.isArray()) {
             throw new IOException("the response has no rule groups");
         }
@@ -73,7 +67,7 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
         HttpSender.Whole response = get(replica, "status/config");
         return response.status() / 100 == 4 && response.status() != TOO_MANY_REQUESTS
                 ? Optional.empty()
-                : Labelling.ofPrometheus(data(response).path("yaml").asText());
+                : Labelling.ofPrometheus(read(response).data().path("yaml").asText());
     }
 
     private static Server.Rule rule(JsonNode group, JsonNode rule) {
@@ -114,53 +108,25 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
                 : Instant.EPOCH;
     }
 
-    private static Labels labels(JsonNode object) {
-        var labels = new HashMap<String, String>();
-        object.forEachEntry((name, value) -> labels.put(name, value.asText()));
-        return Labels.of(labels);
-    }
-
     private List<Series> query(URI server, String expression, Instant at) throws IOException {
-        String form =
-                "query=%s&time=%s"
-                        .formatted(
-                                URLEncoder.encode(expression, UTF_8),
-                                BigDecimal.valueOf(at.toEpochMilli(), 3).toPlainString());
-        JsonNode data =
-                data(
-                        send(
-                                new HttpSender.Request(
-                                        "POST",
-                                        url(server, "query"),
-                                        form.getBytes(UTF_8),
-                                        Map.of("Content-Type", "application/x-www-form-urlencoded"),
-                                        settings.timeout())));
-        if (data.path("resultType").asText().equals("scalar")) {
-            return List.of(series(Labels.EMPTY, Stream.of(data.path("result"))));
-        }
-        return data.path("result")
-                .valueStream()
-                .map(each ->
-                        series(
-                                labels(each.path("metric")),
-                                Stream.concat(
-                                        Stream.of("value", "histogram")
-                                                .filter(each::has)
-                                                .map(each::path),
-                                        Stream.of("values", "histograms")
-                                                .flatMap(name -> each.path(name).valueStream()))))
+        var query = QueryRequest.instant(expression, at.truncatedTo(ChronoUnit.MILLIS));
+        var request =
+                new HttpSender.Request(
+                        "POST",
+                        url(server, query.endpoint()),
+                        query.form().getBytes(UTF_8),
+                        Map.of("Content-Type", "application/x-www-form-urlencoded"),
+                        settings.timeout());
+        return read(send(request)).series().stream()
                 .filter(series -> !series.points().isEmpty())
+                .map(ServerClient::series)
                 .toList();
     }
 
-    private static Series series(Labels labels, Stream<JsonNode> pairs) {
+    private static Series series(QueryResponse.Series series) {
         var points = new TreeMap<Long, Double>();
-        pairs.forEach(pair ->
-                points.put(
-                        Math.round(pair.path(0).asDouble() * 1e3),
-                        Objects.requireNonNullElse(
-                                GoNumber.parse(pair.path(1).asText()), Double.NaN)));
-        return new Series(labels, points);
+        series.points().forEach(point -> points.put(point.millis(), point.numberOrNaN()));
+        return new Series(series.labels(), points);
     }
 
     private HttpSender.Whole get(URI server, String path) throws IOException {
@@ -187,15 +153,10 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
         }
     }
 
-    private static JsonNode data(HttpSender.Whole response) throws IOException {
-        JsonNode json;
-        try {
-            json = JSON.readTree(response.body());
-        } catch (JsonProcessingException _) {
-            json = JSON.missingNode();
-        }
+    private static QueryResponse read(HttpSender.Whole response) throws IOException {
+        QueryResponse body = QueryResponse.of(response.body());
         if (response.status() != OK) {
-            String error = json.path("error").asText();
+            String error = body.error();
             throw new IOException(
                     "unexpected status code "
                             + response.status()
@@ -205,10 +166,10 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
                                             + error.substring(
                                                     0, Math.min(error.length(), MAX_ERROR))));
         }
-        if (!json.has("data")) {
+        if (body.data().isMissingNode()) {
             throw new IOException("the response does not come from a Prometheus API");
         }
-        return json.path("data");
+        return body;
     }
 
     private interface Call<T> {
