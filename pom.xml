@@ -31,6 +31,7 @@
     <module>app/http-api</module>
     <module>app/web-ui</module>
     <module>app/cli</module>
+    <module>app/kubernetes-controller</module>
     <module>app/server</module>
     <module>testing/simulation</module>
     <module>testing/jepsen</module>
@@ -125,6 +126,7 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>kubernetes-controller</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

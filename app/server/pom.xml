@@ -24,6 +24,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>kubernetes-controller</artifactId></dependency>
     <dependency>
       <groupId>com.google.guava</groupId><artifactId>guava</artifactId>
       <exclusions>

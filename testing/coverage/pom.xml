@@ -28,6 +28,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>kubernetes-controller</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>

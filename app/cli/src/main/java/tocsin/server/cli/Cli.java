@@ -18,6 +18,7 @@ import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
+import tocsin.server.cli.command.CommandProvider;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.Streams;
 import tocsin.server.cli.config.CheckConfig;
@@ -31,10 +32,6 @@ import tocsin.server.cli.configs.RulesDiff;
 import tocsin.server.cli.configs.RulesSync;
 import tocsin.server.cli.configs.VersionCommands;
 import tocsin.server.cli.export.ExportCommand;
-import tocsin.server.cli.kubernetes.Check;
-import tocsin.server.cli.kubernetes.Convert;
-import tocsin.server.cli.kubernetes.Sync;
-import tocsin.server.cli.kubernetes.SyncRules;
 import tocsin.server.cli.outbox.OutboxCommands;
 import tocsin.server.cli.outbox.ReceiverCommands;
 import tocsin.server.cli.query.InstantQuery;
@@ -65,8 +62,10 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -75,7 +74,7 @@ import java.util.function.Function;
 public final class Cli {
     private static final Set<String> ALIASES = Set.of("amtool", "promtool");
 
-    private static final Map<String, Function<Globals, Object>> SUBCOMMANDS =
+    private static final Map<String, Function<Globals, Object>> BUILT_IN =
             Map.ofEntries(
                     entry("ack", AckCommands::all),
                     entry("alert", g -> group(new AlertQuery(g), new AlertAdd(g))),
@@ -94,14 +93,6 @@ public final class Cli {
                     entry("export", ExportCommand::new),
                     entry("history", HistoryCommand::new),
                     entry("noise", NoiseCommand::new),
-                    entry(
-                            "kubernetes",
-                            g ->
-                                    group(
-                                            new Sync(g),
-                                            new Check(g),
-                                            new Convert(g),
-                                            new SyncRules(g))),
                     entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),
@@ -125,7 +116,18 @@ public final class Cli {
                     entry("test", g -> group(new TestRules(g))),
                     entry("tsdb", Cli::tsdb));
 
+    private static final Map<String, Function<Globals, Object>> SUBCOMMANDS = subcommands();
+
     private Cli() {}
+
+    private static Map<String, Function<Globals, Object>> subcommands() {
+        var all = new HashMap<>(BUILT_IN);
+        for (CommandProvider provider :
+                ServiceLoader.load(CommandProvider.class, Cli.class.getClassLoader())) {
+            all.put(provider.name(), provider::create);
+        }
+        return Map.copyOf(all);
+    }
 
     /// Whether an argument is a subcommand.
     public static boolean has(String argument) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 
 /// `kubernetes check`: validates manifests without a cluster.
 @Command(name = "check", description = "Validate PrometheusRule and AlertmanagerConfig manifests.")
-public final class Check implements Callable<Integer> {
+final class Check implements Callable<Integer> {
     private final Globals globals;
 
     @Mixin ManifestCheck manifests = new ManifestCheck();
@@ -21,7 +21,7 @@ public final class Check implements Callable<Integer> {
             description = "Assume that the referenced Secrets and ConfigMaps exist and are valid.")
     boolean withoutSecrets;
 
-    public Check(Globals globals) {
+    Check(Globals globals) {
         this.globals = globals;
     }
 

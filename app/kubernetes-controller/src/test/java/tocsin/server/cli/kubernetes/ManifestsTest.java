@@ -14,7 +14,6 @@ import tocsin.config.Scopes;
 import tocsin.labels.Labels;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.routing.Route;
-import tocsin.server.cli.CliRun;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.rules.RuleSyntax;
 import tocsin.server.kubernetes.ObjectDirectory;
@@ -74,10 +73,10 @@ class ManifestsTest {
         }
     }
 
-    private CliRun run(String command, String manifests, String... flags) throws IOException {
+    private CommandRun run(String command, String manifests, String... flags) throws IOException {
         Path directory = Files.createDirectories(folder.resolve("manifests"));
         Files.writeString(directory.resolve("all.yaml"), manifests);
-        return CliRun.of(
+        return CommandRun.of(
                 Stream.concat(
                                 Stream.of("kubernetes", command, directory.toString()),
                                 Stream.of(flags))
@@ -86,7 +85,7 @@ class ManifestsTest {
 
     private List<ObjectDocument> convert(String manifests, String... flags) throws IOException {
         Path output = folder.resolve("objects");
-        CliRun run =
+        CommandRun run =
                 run(
                         "convert",
                         manifests,
@@ -265,7 +264,7 @@ class ManifestsTest {
 
     private void assertRejected(String spec, String expected) throws IOException {
         Path output = folder.resolve("objects");
-        CliRun run =
+        CommandRun run =
                 run(
                         "convert",
                         SECRET + routes("shop", "bad", spec) + routes("shop", "good", CHAT),
@@ -301,7 +300,7 @@ class ManifestsTest {
                         folder.resolve("tocsin.yml"),
                         "scopes: {label: namespace, limits: {max_rules: 1}}");
         String mail = routes("shop", "a", "{receivers: [{name: a, emailConfigs: [{to: a@b}]}]}");
-        CliRun run =
+        CommandRun run =
                 run(
                         "check",
                         mail + rules("shop", "a", "up") + rules("shop", "b", "up"),

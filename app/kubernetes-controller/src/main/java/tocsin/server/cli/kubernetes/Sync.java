@@ -26,7 +26,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "sync",
         description = "Copy PrometheusRule and AlertmanagerConfig objects for a server.")
-public final class Sync implements Callable<Integer> {
+final class Sync implements Callable<Integer> {
     /// Also the shortest time between two listings.
     private static final Duration STEP = Duration.ofSeconds(1);
 
@@ -103,7 +103,7 @@ public final class Sync implements Callable<Integer> {
 
     @Mixin Conversion conversion = new Conversion();
 
-    public Sync(Globals globals) {
+    Sync(Globals globals) {
         this.globals = globals;
     }
 

@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 /// `kubernetes sync-rules`: writes plain rule files, for `--rules`. [Sync] also confines rules, and
 /// reports invalid objects.
 @Command(name = "sync-rules", description = "Copy PrometheusRule objects into rule files.")
-public final class SyncRules implements Callable<Integer> {
+final class SyncRules implements Callable<Integer> {
     private final Globals globals;
 
     @Parameters(paramLabel = "DIRECTORY", description = "Where to keep the *.k8s.yml files.")
@@ -44,7 +44,7 @@ public final class SyncRules implements Callable<Integer> {
     @Option(names = "--interval", description = "Repeat at this interval (default: run once).")
     String interval = "0s";
 
-    public SyncRules(Globals globals) {
+    SyncRules(Globals globals) {
         this.globals = globals;
     }
 

@@ -7,8 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.cli.CliRun;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +31,7 @@ class SyncRulesTest {
                         "/namespaces/ops/prometheusrules?",
                         "labelSelector=team%3Da",
                         "continue=next");
-        assertThat(CliRun.of("check", "rules", file("a").toString()).out())
+        assertThat(CommandRun.of("check", "rules", file("a").toString()).out())
                 .contains("1 rules found");
 
         sync(page("b", "up", ""));
@@ -51,7 +49,7 @@ class SyncRulesTest {
     @Test
     void anInvalidObjectKeepsItsLastVersionAndBlocksNoOther() throws IOException {
         sync(page("a", "up == 0", ""));
-        CliRun run = sync(page("a", "sum(", "next"), page("b", "up", ""));
+        CommandRun run = sync(page("a", "sum(", "next"), page("b", "up", ""));
         assertThat(run.status()).isOne();
         assertThat(run.err()).contains("invalid PrometheusRule", "ops/a");
         assertThat(file("a")).content().contains("up == 0");
@@ -84,7 +82,7 @@ class SyncRulesTest {
                                         + " \"rules\"")
                         .replace("\"expr\"", "\"for\": \"\", \"expr\"");
         assertThat(sync(object).status()).isZero();
-        assertThat(CliRun.of("check", "rules", file("a").toString()).out())
+        assertThat(CommandRun.of("check", "rules", file("a").toString()).out())
                 .contains("1 rules found");
     }
 
@@ -101,7 +99,7 @@ class SyncRulesTest {
     }
 
     /// Runs the command against a server that returns these pages, and then 403.
-    private CliRun sync(String... pages) throws IOException {
+    private CommandRun sync(String... pages) throws IOException {
         var remaining = new ConcurrentLinkedQueue<>(List.of(pages));
         HttpServer api = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         api.createContext(
@@ -116,7 +114,7 @@ class SyncRulesTest {
                 });
         api.start();
         try {
-            return CliRun.of(
+            return CommandRun.of(
                     "kubernetes",
                     "sync-rules",
                     "--kubernetes.url=http://127.0.0.1:" + api.getAddress().getPort(),

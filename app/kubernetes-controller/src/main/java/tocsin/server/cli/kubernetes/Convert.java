@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "convert",
         description = "Validate manifests, and write them for a server without Kubernetes.")
-public final class Convert implements Callable<Integer> {
+final class Convert implements Callable<Integer> {
     private final Globals globals;
 
     @Mixin ManifestCheck manifests = new ManifestCheck();
@@ -30,7 +30,7 @@ public final class Convert implements Callable<Integer> {
             description = "The server's --kubernetes.directory. It will contain the secrets.")
     Path directory = Path.of("");
 
-    public Convert(Globals globals) {
+    Convert(Globals globals) {
         this.globals = globals;
     }
 

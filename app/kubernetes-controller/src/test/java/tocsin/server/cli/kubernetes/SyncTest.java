@@ -10,7 +10,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.cli.CliRun;
 import tocsin.server.cli.output.Json;
 import tocsin.server.kubernetes.ObjectDirectory;
 import tocsin.server.kubernetes.ObjectDirectory.Rejected;
@@ -93,8 +92,8 @@ class SyncTest {
         responses.put(secret(namespace), "{\"data\": {\"url\": \"" + encoded + "\"}}");
     }
 
-    private CliRun run(String... flags) {
-        return CliRun.of(
+    private CommandRun run(String... flags) {
+        return CommandRun.of(
                 Stream.concat(
                                 Stream.of(
                                         "kubernetes",
@@ -107,7 +106,7 @@ class SyncTest {
     }
 
     private Snapshot sync(String... flags) throws IOException {
-        CliRun run = run(flags);
+        CommandRun run = run(flags);
         assertThat(run.out() + run.err()).doesNotContain("http://shop", "http://bank");
         return new ObjectDirectory(folder).snapshot().orElseThrow();
     }
