@@ -297,6 +297,21 @@ class CliTest {
     }
 
     @Test
+    void verboseCanBeSetInTheConfigurationFile() throws Exception {
+        Path file = Files.writeString(folder.resolve("cli.yml"), "verbose: true\n");
+        CliRun run =
+                CliRun.of(
+                        ConfigDefaults.of(List.of(file)),
+                        "",
+                        "alert",
+                        "query",
+                        "Down",
+                        "--enable-feature=classic-mode",
+                        "--alertmanager.url=" + url());
+        assertThat(run.err()).contains(" as alertname=\"Down\" (classic mode)\n");
+    }
+
+    @Test
     void ruleFilesAreCheckedWithLint() throws Exception {
         Path rules =
                 Files.writeString(

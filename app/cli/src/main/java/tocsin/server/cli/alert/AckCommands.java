@@ -75,7 +75,7 @@ public final class AckCommands {
                 asked.put("fingerprint", alerts.getFirst());
             } else {
                 var matchers = asked.putArray("matchers");
-                for (Matcher each : Arguments.matchers(alerts, globals.matchers())) {
+                for (Matcher each : Arguments.matchers(alerts, globals)) {
                     matchers.add(MatcherText.of(each));
                 }
             }

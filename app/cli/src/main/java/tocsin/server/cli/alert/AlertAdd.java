@@ -45,9 +45,9 @@ public final class AlertAdd implements Callable<Integer> {
         alert.set(
                 "labels",
                 Arguments.labels(
-                        Arguments.matchers(labels, globals.matchers()),
+                        Arguments.matchers(labels, globals),
                         "labels must be specified as key=value pairs"));
-        alert.set("annotations", Arguments.annotations(annotations, globals.matchers()));
+        alert.set("annotations", Arguments.annotations(annotations, globals));
         if (start != null) {
             alert.put("startsAt", Arguments.time(start).toString());
         }

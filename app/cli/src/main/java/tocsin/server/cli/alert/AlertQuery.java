@@ -60,7 +60,7 @@ public final class AlertQuery implements Callable<Integer> {
         boolean any = inhibited || silenced || active || unprocessed;
         var query = new ArrayList<Entry<String, String>>();
         query.add(Map.entry("active", "" + (active || !any)));
-        for (Matcher matcher : Arguments.matchers(matchers, globals.matchers())) {
+        for (Matcher matcher : Arguments.matchers(matchers, globals)) {
             query.add(Map.entry("filter", MatcherText.of(matcher)));
         }
         query.add(Map.entry("inhibited", "" + inhibited));

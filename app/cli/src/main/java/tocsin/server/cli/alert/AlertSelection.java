@@ -15,7 +15,7 @@ final class AlertSelection {
         if (arguments.size() == 1 && arguments.getFirst().matches("[0-9a-fA-F]{16}")) {
             return List.of(Map.entry("fingerprint", arguments.getFirst()));
         }
-        return Arguments.matchers(arguments, globals.matchers()).stream()
+        return Arguments.matchers(arguments, globals).stream()
                 .map(matcher -> Map.entry("filter", MatcherText.of(matcher)))
                 .toList();
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /// The server that a command calls: resolves paths against its URL, sends requests with an
 /// [HttpSender], and turns failures into command errors.
@@ -43,6 +44,7 @@ public final class ApiServer implements AutoCloseable {
     private final Network network;
     private final HttpSender sender;
     private final Redaction redaction;
+    private final Consumer<String> debug;
 
     /// A response of any status. The body of an unsuccessful one has secrets removed.
     public record Response(int status, String body) {
@@ -56,11 +58,14 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
+    /// @param debug receives a line for each response, without credentials, headers or bodies
     ApiServer(
             String url,
             @Nullable String configFile,
             Duration timeout,
-            Map<String, String> environment) {
+            Map<String, String> environment,
+            Consumer<String> debug) {
+        this.debug = debug;
         URI server = parse(url);
         this.withParameters = WebUrl.withoutLogin(server);
         this.settings = ClientSettings.of(server, configFile);
@@ -151,6 +156,7 @@ public final class ApiServer implements AutoCloseable {
         var headers = new HashMap<>(Map.of("Accept", "application/json"));
         headers.putAll(further);
         String call = method + " \"" + base + path + "\": ";
+        long started = System.nanoTime();
         try {
             HttpSender.Whole response =
                     sender.download(
@@ -161,6 +167,8 @@ public final class ApiServer implements AutoCloseable {
                                     headers,
                                     idleTimeout),
                             sink);
+            long millis = Duration.ofNanos(System.nanoTime() - started).toMillis();
+            debug.accept(call + "status " + response.status() + " in " + millis + "ms");
             return new Response(
                     response.status(), new String(response.body(), StandardCharsets.UTF_8));
         } catch (SocketTimeoutException _) {

@@ -22,22 +22,22 @@ public final class Arguments {
     private Arguments() {}
 
     /// Parses one matcher from each argument. If the first is not a matcher, it is an alert name.
-    public static List<Matcher> matchers(List<String> arguments, MatcherParser parser) {
+    public static List<Matcher> matchers(List<String> arguments, Globals globals) {
         for (String text : arguments) {
             MatcherParser.pastedCharacter(text)
                     .ifPresent(cause -> {
                         throw new CommandException(Quoting.quote(text) + ": " + cause);
                     });
         }
-        var matchers = new ArrayList<Matcher>();
-        for (String text : named(arguments, parser)) {
-            try {
-                matchers.add(parser.one(text));
-            } catch (IllegalArgumentException e) {
-                throw new CommandException(String.valueOf(e.getMessage()));
-            }
+        return parse(named(arguments, globals.matchers()), globals);
+    }
+
+    private static List<Matcher> parse(List<String> texts, Globals globals) {
+        try {
+            return texts.stream().map(globals::matcher).toList();
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
-        return matchers;
     }
 
     private static List<String> named(List<String> arguments, MatcherParser parser) {
@@ -68,16 +68,8 @@ public final class Arguments {
         return labels;
     }
 
-    public static ObjectNode annotations(List<String> texts, MatcherParser parser) {
-        var matchers = new ArrayList<Matcher>();
-        for (String text : texts) {
-            try {
-                matchers.add(parser.one(text));
-            } catch (IllegalArgumentException e) {
-                throw new CommandException(String.valueOf(e.getMessage()));
-            }
-        }
-        return labels(matchers, "annotations must be specified as key=value pairs");
+    public static ObjectNode annotations(List<String> texts, Globals globals) {
+        return labels(parse(texts, globals), "annotations must be specified as key=value pairs");
     }
 
     public static Instant time(String text) {

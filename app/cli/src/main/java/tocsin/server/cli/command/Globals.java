@@ -8,13 +8,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 import tocsin.duration.GoDuration;
+import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.labels.MatcherText;
+import tocsin.labels.Quoting;
 import tocsin.server.cli.output.GoLayout;
 import tocsin.server.cli.output.Output;
 import tocsin.version.Version;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /// The flags common to all subcommands, accepted before or after them.
@@ -36,7 +40,7 @@ public final class Globals implements AutoCloseable {
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "Verbose running information.")
+            description = "Show how matchers are parsed, and each API call, on standard error.")
     boolean verbose;
 
     @Option(
@@ -81,7 +85,11 @@ public final class Globals implements AutoCloseable {
             description = "classic-mode, utf8-strict-mode, or PromQL features.")
     public String features = "";
 
-    @Option(names = "--experimental", scope = ScopeType.INHERIT, hidden = true)
+    @Option(
+            names = "--experimental",
+            scope = ScopeType.INHERIT,
+            hidden = true,
+            description = "No effect: promql format needs no flag.")
     boolean experimental;
 
     public Globals(Streams streams) {
@@ -95,7 +103,14 @@ public final class Globals implements AutoCloseable {
     /// The server at a URL. Its client starts on first use and serves the rest of the command.
     public ApiServer server(String address) {
         return servers.computeIfAbsent(
-                address, _ -> new ApiServer(address, httpConfigFile, timeLimit(), System.getenv()));
+                address,
+                _ ->
+                        new ApiServer(
+                                address,
+                                httpConfigFile,
+                                timeLimit(),
+                                System.getenv(),
+                                this::debug));
     }
 
     /// Stops the clients that the command started.
@@ -156,14 +171,36 @@ public final class Globals implements AutoCloseable {
         return parts.length < 2 ? version : parts[0] + "." + parts[1];
     }
 
-    public MatcherParser matchers() {
-        MatcherParser.Mode mode =
-                switch (features) {
-                    case "classic-mode" -> MatcherParser.Mode.CLASSIC;
-                    case "utf8-strict-mode" -> MatcherParser.Mode.UTF8;
-                    default -> MatcherParser.Mode.FALLBACK;
-                };
-        return new MatcherParser(mode, "cli");
+    MatcherParser matchers() {
+        return new MatcherParser(matcherMode(), "cli");
+    }
+
+    private MatcherParser.Mode matcherMode() {
+        return switch (features) {
+            case "classic-mode" -> MatcherParser.Mode.CLASSIC;
+            case "utf8-strict-mode" -> MatcherParser.Mode.UTF8;
+            default -> MatcherParser.Mode.FALLBACK;
+        };
+    }
+
+    /// Parses one matcher of the command line.
+    ///
+    /// @throws IllegalArgumentException with amtool's message
+    public Matcher matcher(String text) {
+        Matcher matcher = matchers().one(text);
+        debug(
+                "parsed %s as %s (%s mode)"
+                        .formatted(
+                                Quoting.quote(text),
+                                MatcherText.of(matcher),
+                                matcherMode().name().toLowerCase(Locale.ROOT)));
+        return matcher;
+    }
+
+    private void debug(String message) {
+        if (verbose) {
+            streams.err().print("debug: " + message + "\n");
+        }
     }
 
     public Output format() {

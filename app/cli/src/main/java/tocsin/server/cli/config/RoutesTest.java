@@ -62,7 +62,7 @@ public final class RoutesTest implements Callable<Integer> {
         for (String text : labels) {
             Matcher matcher;
             try {
-                matcher = globals.matchers().one(text);
+                matcher = globals.matcher(text);
             } catch (IllegalArgumentException e) {
                 throw new CommandException("Failed to parse labels: " + e.getMessage() + "\n");
             }

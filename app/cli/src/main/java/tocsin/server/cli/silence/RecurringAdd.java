@@ -82,8 +82,7 @@ public final class RecurringAdd implements Callable<Integer> {
                         .put("comment", comment)
                         .put("replace", replace);
         var list = body.putArray("matchers");
-        Arguments.matchers(matchers, globals.matchers())
-                .forEach(each -> list.add(MatcherText.of(each)));
+        Arguments.matchers(matchers, globals).forEach(each -> list.add(MatcherText.of(each)));
         body.set("timeIntervals", schedule());
         globals.own().post("/recurring-silences", body);
         globals.streams().out().print(name + "\n");

@@ -67,7 +67,7 @@ public final class SilenceAdd implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Matcher> read = Arguments.matchers(matchers, globals.matchers());
+        List<Matcher> read = Arguments.matchers(matchers, globals);
         if (read.isEmpty()) {
             throw new CommandException("no matchers specified");
         }
@@ -87,7 +87,7 @@ public final class SilenceAdd implements Callable<Integer> {
         silence.put("createdBy", author);
         silence.put("comment", comment);
         if (!annotations.isEmpty()) {
-            silence.set("annotations", Arguments.annotations(annotations, globals.matchers()));
+            silence.set("annotations", Arguments.annotations(annotations, globals));
         }
         try {
             globals.streams().out().print(globals.api().postSilence(silence) + "\n");

@@ -59,7 +59,7 @@ public final class SilenceQuery implements Callable<Integer> {
     @Override
     public Integer call() {
         var query = new ArrayList<Entry<String, String>>();
-        for (Matcher matcher : Arguments.matchers(matchers, globals.matchers())) {
+        for (Matcher matcher : Arguments.matchers(matchers, globals)) {
             query.add(Map.entry("filter", MatcherText.of(matcher)));
         }
         Output output = globals.format();

@@ -123,7 +123,9 @@ class ApiServerTest {
     @Test
     void readsACredentialFileOnce() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "b");
-        try (var api = new ApiServer(url, config("bearer_token_file: secret"), TIMEOUT, Map.of())) {
+        try (var api =
+                new ApiServer(
+                        url, config("bearer_token_file: secret"), TIMEOUT, Map.of(), _ -> {})) {
             Files.delete(secret);
             api.get("/");
         }
@@ -179,12 +181,17 @@ class ApiServerTest {
     void usesTheProxyEnvironmentOnlyOnRequest() throws IOException {
         String file = config("proxy_from_environment: true");
         try (var api =
-                new ApiServer("http://tocsin.invalid", file, TIMEOUT, Map.of("HTTP_PROXY", url))) {
+                new ApiServer(
+                        "http://tocsin.invalid",
+                        file,
+                        TIMEOUT,
+                        Map.of("HTTP_PROXY", url),
+                        _ -> {})) {
             assertThat(api.get("/").status()).isEqualTo(200);
         }
         Map<String, String> malformed = Map.of("HTTP_PROXY", "http://a:hunter2@:port");
-        try (var ignoring = new ApiServer(url, null, TIMEOUT, malformed);
-                var using = new ApiServer(url, file, TIMEOUT, malformed)) {
+        try (var ignoring = new ApiServer(url, null, TIMEOUT, malformed, _ -> {});
+                var using = new ApiServer(url, file, TIMEOUT, malformed, _ -> {})) {
             assertThat(ignoring.get("/").status()).isEqualTo(200);
             assertThatThrownBy(() -> using.get("/"))
                     .isInstanceOf(CommandException.class)
@@ -194,7 +201,7 @@ class ApiServerTest {
 
     @Test
     void deniesNoDestination() {
-        try (var api = new ApiServer(url, null, TIMEOUT, Map.of())) {
+        try (var api = new ApiServer(url, null, TIMEOUT, Map.of(), _ -> {})) {
             assertThat(api.destinations().deny()).isEmpty();
         }
     }
@@ -203,7 +210,8 @@ class ApiServerTest {
     void longQueriesAndLargeResponsesArriveUnchanged() throws IOException {
         String body = "hunter2 ".repeat(500_000);
         handler = exchange -> respond(exchange, 200, body);
-        try (var api = new ApiServer(url, config("bearer_token: hunter2"), TIMEOUT, Map.of())) {
+        try (var api =
+                new ApiServer(url, config("bearer_token: hunter2"), TIMEOUT, Map.of(), _ -> {})) {
             assertThat(api.get("/?query=" + "a".repeat(100_000)).body()).isEqualTo(body);
         }
     }
@@ -229,7 +237,7 @@ class ApiServerTest {
                         throw new IOException(e);
                     }
                 };
-        try (var api = new ApiServer(url, null, Duration.ofSeconds(2), Map.of())) {
+        try (var api = new ApiServer(url, null, Duration.ofSeconds(2), Map.of(), _ -> {})) {
             assertThat(api.get("/").body()).hasSize(110);
         }
     }
@@ -331,5 +339,26 @@ class ApiServerTest {
                                 "--alertmanager.url=" + url,
                                 unusable))
                 .isEqualTo(new CliRun(0, "up\n", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"amtool -v alert query a=b", "alert query a=b --verbose"})
+    void verboseShowsMatchersAndRequestsButNoCredentials(String command) {
+        String secret = url.replace("//", "//ada:hunter2@") + "?token=hunter3";
+        CliRun run =
+                CliRun.of(
+                        (command + " --no-version-check --alertmanager.url=" + secret).split(" "));
+        assertThat(run.err().lines())
+                .satisfiesExactly(
+                        line ->
+                                assertThat(line)
+                                        .isEqualTo(
+                                                "debug: parsed \"a=b\" as a=\"b\" (fallback mode)"),
+                        line ->
+                                assertThat(line)
+                                        .startsWith("debug: Get \"" + url + "/api/v2/alerts?")
+                                        .matches(".*\": status 200 in \\d+ms"));
+        assertThat(run.err()).doesNotContain("hunter");
+        assertThat(query(secret, "a=b")).isEqualTo(new CliRun(0, run.out(), ""));
     }
 }
