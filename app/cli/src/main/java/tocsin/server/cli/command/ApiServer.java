@@ -8,6 +8,8 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
 import tocsin.http.Redaction;
+import tocsin.storage.remote.internal.QueryRequest;
+import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.url.WebUrl;
 import tocsin.version.Version;
 
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /// The server that a command calls: resolves paths against its URL, sends requests with an
 /// [HttpSender], and turns failures into command errors.
@@ -41,19 +44,28 @@ public final class ApiServer implements AutoCloseable {
     private final Network network;
     private final HttpSender sender;
     private final Redaction redaction;
+    private final Consumer<String> debug;
 
     /// A response of any status. The body of an unsuccessful one has secrets removed.
     public record Response(int status, String body) {
         boolean isSuccess() {
             return status / 100 == 2;
         }
+
+        /// The body, as a response of Prometheus's API.
+        public QueryResponse asPrometheus() {
+            return QueryResponse.of(body.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
+    /// @param debug receives a line for each response, without credentials, headers or bodies
     ApiServer(
             String url,
             @Nullable String configFile,
             Duration timeout,
-            Map<String, String> environment) {
+            Map<String, String> environment,
+            Consumer<String> debug) {
+        this.debug = debug;
         URI server = parse(url);
         this.withParameters = WebUrl.withoutLogin(server);
         this.settings = ClientSettings.of(server, configFile);
@@ -102,9 +114,10 @@ public final class ApiServer implements AutoCloseable {
         return send("Post", path, "application/json", body);
     }
 
-    /// Posts an encoded form.
-    public Response postForm(String path, String body) {
-        return send("Post", path, "application/x-www-form-urlencoded", body);
+    /// Posts a PromQL query.
+    public Response query(QueryRequest request) {
+        String path = "/api/v1/" + request.endpoint();
+        return send("Post", path, "application/x-www-form-urlencoded", request.form());
     }
 
     /// Sends a `GET` request, and streams a successful response that can pause for `extraTimeout`.
@@ -143,6 +156,7 @@ public final class ApiServer implements AutoCloseable {
         var headers = new HashMap<>(Map.of("Accept", "application/json"));
         headers.putAll(further);
         String call = method + " \"" + base + path + "\": ";
+        long started = System.nanoTime();
         try {
             HttpSender.Whole response =
                     sender.download(
@@ -153,6 +167,8 @@ public final class ApiServer implements AutoCloseable {
                                     headers,
                                     idleTimeout),
                             sink);
+            long millis = Duration.ofNanos(System.nanoTime() - started).toMillis();
+            debug.accept(call + "status " + response.status() + " in " + millis + "ms");
             return new Response(
                     response.status(), new String(response.body(), StandardCharsets.UTF_8));
         } catch (SocketTimeoutException _) {
