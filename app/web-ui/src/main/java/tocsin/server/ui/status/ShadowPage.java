@@ -38,9 +38,10 @@ import java.util.stream.Collectors;
 public final class ShadowPage {
     private static final String SECTION = "Shadow report";
     private static final int MAX_ROWS = 300;
-    private static final Pattern SILENCE = Pattern.compile("(?<=[Ss]ilence )[0-9a-f-]{36}");
-    private static final Pattern GROUP =
-            Pattern.compile("(?<= in group )\\{}.*?\\}(?=$|, [^=\"]* in group )");
+    private static final Pattern SILENCE_ID =
+            Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final String BRACED = "\\{(?:[^\"{}]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+}";
+    private static final Pattern GROUP_KEY = Pattern.compile("\\{}(?:/" + BRACED + ")*+:" + BRACED);
 
     private final Optional<ShadowMode> shadow;
     private final Alerting alerting;
@@ -118,7 +119,7 @@ public final class ShadowPage {
         Map<String, String> silenceNames =
                 SilenceNames.of(
                         shown.stream()
-                                .flatMap(row -> SILENCE.matcher(row.reason()).results())
+                                .flatMap(row -> SILENCE_ID.matcher(row.reason()).results())
                                 .map(MatchResult::group)
                                 .collect(Collectors.toSet()),
                         alerting);
@@ -146,15 +147,21 @@ public final class ShadowPage {
                 Ago.of(row.notification().at(), alerting.now()),
                 row.notification(),
                 RouteText.group(row.notification().groupKey()),
-                reason(row.reason(), silenceNames));
+                // Only a copy from Alertmanager has a diagnosis of Tocsin.
+                reason(
+                        row.reason(),
+                        row.notification().fromAlertmanager() ? silenceNames : Map.of()));
     }
 
-    /// Puts names in place of silence IDs, and matchers in place of group keys.
+    /// Puts names in place of silence IDs, and matchers in place of group keys. Both are found by
+    /// their own syntax, whatever the words around them.
     static String reason(String text, Map<String, String> silenceNames) {
         String grouped =
-                GROUP.matcher(text)
+                GROUP_KEY
+                        .matcher(text)
                         .replaceAll(key -> Matcher.quoteReplacement(RouteText.group(key.group())));
-        return SILENCE.matcher(grouped)
+        return SILENCE_ID
+                .matcher(grouped)
                 .replaceAll(id ->
                         Matcher.quoteReplacement(
                                 silenceNames.containsKey(id.group())

@@ -19,6 +19,12 @@ class ShadowPageTest {
     }
 
     @Test
+    void namesDoNotDependOnTheWording() {
+        assertThat(ShadowPage.reason("Muted " + ID + "; see {}:{a=\"}\"}.", Map.of(ID, "ada")))
+                .isEqualTo("Muted by ada; see a=\"}\" on route (default).");
+    }
+
+    @Test
     void aReasonShowsGroupsByLabelsAndRoute() {
         assertThat(
                         ShadowPage.reason(
