@@ -9,6 +9,7 @@ import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
@@ -214,7 +215,7 @@ public final class Dispatcher implements AlertStore.Listener {
                                 alert.labels(),
                                 group.key(),
                                 group.route().receiver(),
-                                "not refreshed since " + alert.updatedAt(),
+                                new Detail.Expired(alert.updatedAt()),
                                 new EventData.Lifetime(
                                         alert.startsAt(), Optional.of(alert.endsAt()), false)));
     }

@@ -3,6 +3,7 @@ package tocsin.dispatch;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.Recorder;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 
@@ -51,7 +52,7 @@ final class GroupingRecorder {
                                 joined,
                                 group.key(),
                                 group.route().receiver(),
-                                "next flush " + group.state().nextFlush())));
+                                new Detail.Grouped(group.state().nextFlush()))));
         alerts.clear();
     }
 }

@@ -1,6 +1,6 @@
 package tocsin.history;
 
-import tocsin.shadow.internal.ShadowReplies;
+import tocsin.history.internal.detail.Detail;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -45,7 +45,8 @@ public final class DeliveryStats {
             return;
         }
         Event event = record.event();
-        if (ShadowReplies.isShadow(event.detail())) {
+        if (Detail.Sent.isShadow(event.description())
+                || (event.description() instanceof Detail.Failed failed && failed.shadow())) {
             return;
         }
         if (byIntegration.size() < MAX_INTEGRATIONS

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.replica.FieldWriter;
 
@@ -193,7 +194,7 @@ public final class DiskHistory implements History, AutoCloseable {
                                 List.of(),
                                 "",
                                 "",
-                                losses + " events"));
+                                new Detail.Note(losses + " events")));
             }
             for (Event event : events) {
                 if (buffer.size() >= BlockIndex.BLOCK_BYTES) {

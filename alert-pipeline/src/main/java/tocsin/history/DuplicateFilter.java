@@ -1,5 +1,6 @@
 package tocsin.history;
 
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.replica.Replication;
 
@@ -8,14 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// Drops what another member has recorded too. Every member groups and mutes every alert, but an
 /// attempt belongs to its sender alone. Expects events in time order, in either direction.
 final class DuplicateFilter implements Predicate<StoredEvent> {
     static final Duration WINDOW = Replication.CLOCKS_APART;
     private static final int MAX_REMEMBERED = 10_000;
-    private static final Pattern SENDER = Pattern.compile("by member (.*): \\d+ firing");
 
     /// @param alerts a sum of fingerprints, since members list them in different orders
     private record Key(Event.Kind kind, long alerts, int contentHash) {}
@@ -41,11 +40,11 @@ final class DuplicateFilter implements Predicate<StoredEvent> {
     /// A peer's view of a delivery matters only if the sender runs 0.1.0 or was lost before its
     /// events were copied.
     private boolean showsSendersOwnEvent(StoredEvent stored) {
-        var sender = SENDER.matcher(stored.event().detail());
+
         return query.kinds().contains(Event.Kind.DELIVERED)
-                && sender.lookingAt()
+                && stored.event().description() instanceof Detail.SentByPeer sender
                 && stored.event().at().toEpochMilli()
-                        <= coverage.getOrDefault(sender.group(1), Long.MIN_VALUE);
+                        <= coverage.getOrDefault(sender.member(), Long.MIN_VALUE);
     }
 
     private boolean isFirst(StoredEvent stored) {

@@ -1,7 +1,9 @@
 package tocsin.history;
 
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.reason.Description;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +16,8 @@ import java.util.stream.Stream;
 ///   empty
 /// @param group the group key, or empty
 /// @param receiver the receiver, or for a delivery its integration: `pager/webhook[0]`
-/// @param detail a description without secrets
+/// @param detail the text of `description` as its member wrote it, without secrets; only for people
+/// @param description the typed form of `detail`
 public record Event(
         Instant at,
         Kind kind,
@@ -23,7 +26,8 @@ public record Event(
         String group,
         String receiver,
         String detail,
-        EventData data) {
+        EventData data,
+        Description description) {
     /// In a storm, one group can hold every alert.
     static final int MAX_ALERTS = 10_000;
 
@@ -34,6 +38,32 @@ public record Event(
             alerts = alerts.subList(0, MAX_ALERTS);
         }
         alerts = List.copyOf(alerts);
+    }
+
+    /// An event whose detail is only text. Readers with a scope do not see that text.
+    public Event(
+            Instant at,
+            Kind kind,
+            List<Fingerprint> alerts,
+            Labels labels,
+            String group,
+            String receiver,
+            String detail,
+            EventData data) {
+        this(at, kind, alerts, labels, group, receiver, detail, data, new Detail.Unknown(detail));
+    }
+
+    /// An event whose detail is derived from its description.
+    public Event(
+            Instant at,
+            Kind kind,
+            List<Fingerprint> alerts,
+            Labels labels,
+            String group,
+            String receiver,
+            Description description,
+            EventData data) {
+        this(at, kind, alerts, labels, group, receiver, description.text(), data, description);
     }
 
     /// An event without structured data.
@@ -64,9 +94,46 @@ public record Event(
         return new Event(at, kind, alerts, Labels.EMPTY, group, receiver, detail);
     }
 
+    /// An event of one alert, outside any group, with a typed detail.
+    public static Event of(Instant at, Kind kind, Labels alert, Description description) {
+        return new Event(
+                at,
+                kind,
+                List.of(alert.fingerprint()),
+                alert,
+                "",
+                "",
+                description,
+                EventData.Marker.NONE);
+    }
+
+    /// An event of a group, with a typed detail.
+    public static Event of(
+            Instant at,
+            Kind kind,
+            List<Fingerprint> alerts,
+            String group,
+            String receiver,
+            Description description) {
+        return new Event(
+                at,
+                kind,
+                alerts,
+                Labels.EMPTY,
+                group,
+                receiver,
+                description,
+                EventData.Marker.NONE);
+    }
+
+    /// Whether it may concern more alerts than it lists.
+    public boolean mayOmitAlerts() {
+        return alerts.size() == MAX_ALERTS;
+    }
+
     /// Returns a copy with structured data.
     public Event with(EventData other) {
-        return new Event(at, kind, alerts, labels, group, receiver, detail, other);
+        return new Event(at, kind, alerts, labels, group, receiver, detail, other, description);
     }
 
     /// Returns a copy that lists only one of its alerts.
@@ -75,7 +142,8 @@ public record Event(
                 data instanceof EventData.Sent
                         ? new EventData.Sent(firing().contains(alert) ? 1 : 0)
                         : data;
-        return new Event(at, kind, List.of(alert), labels, group, receiver, detail, own);
+        return new Event(
+                at, kind, List.of(alert), labels, group, receiver, detail, own, description);
     }
 
     /// The alerts that a delivery reported as firing. For an event written by 0.1.0, all of them.

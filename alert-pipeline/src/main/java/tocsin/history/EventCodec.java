@@ -1,5 +1,8 @@
 package tocsin.history;
 
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.DetailCodec;
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
@@ -15,6 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Encodes events. Version 2 appends [EventData] to the fields of version 1.
+///
+/// A [Detail] follows the data, after the length of its text. It has no version of its own, because
+/// 0.2.0 and 0.3.0 skip records of a newer version, but ignore what follows the fields they know.
 final class EventCodec {
     static final int VERSION = 2;
 
@@ -27,6 +33,8 @@ final class EventCodec {
         event.alerts().forEach(alert -> into.fixed(alert.bits()));
         into.labels(event.labels()).text(event.group()).text(event.receiver()).text(event.detail());
         encode(event.data(), into);
+        Detail detail = Detail.of(event.description());
+        DetailCodec.encode(detail, into.number(detail.text().length()));
     }
 
     private static void encode(EventData data, FieldWriter into) {
@@ -64,38 +72,57 @@ final class EventCodec {
         Arrays.setAll(alerts, _ -> new Fingerprint(fields.fixed()));
         var pairs = new String[2 * fields.count(2)];
         Arrays.setAll(pairs, _ -> fields.text());
+        String group = fields.text();
+        String receiver = fields.text();
+        String text = fields.text();
+        Optional<EventData> data =
+                fields.version() < 2 ? Optional.of(EventData.Marker.NONE) : data(fields);
+        Detail detail;
+        if (data.isEmpty()) {
+            detail = new Detail.Unknown(text);
+        } else if (fields.hasMore()) {
+            String own = text.substring(0, Math.clamp(fields.number(), 0, text.length()));
+            detail = DetailCodec.decode(fields, own);
+        } else {
+            detail = ReleasedWording.read(kind.word(), text);
+        }
         return new Event(
                 at,
                 kind,
                 List.of(alerts),
                 Labels.ofSorted(pairs),
-                fields.text(),
-                fields.text(),
-                fields.text(),
-                fields.version() < 2 ? EventData.Marker.NONE : data(fields));
+                group,
+                receiver,
+                text,
+                data.orElse(EventData.Marker.NONE),
+                detail);
     }
 
-    /// Ignores unknown data, which a newer peer may have written.
-    private static EventData data(FieldReader fields) {
-        return switch ((int) fields.number()) {
-            case 1 -> EventData.Marker.STANDBY;
-            case 2 ->
-                    new EventData.Lifetime(
-                            fields.instant(),
-                            fields.flag() ? Optional.of(fields.instant()) : Optional.empty(),
-                            fields.flag());
-            case 3 -> new EventData.Sent((int) fields.number());
-            case 4 -> new EventData.Failure(fields.text(), fields.text());
-            case 5 -> new EventData.Acknowledged(fields.instant());
-            case 6 ->
-                    new EventData.SilenceCopy(
-                            fields.text(),
-                            matchers(fields),
-                            fields.instant(),
-                            fields.instant(),
-                            fields.instant());
-            default -> EventData.Marker.NONE;
-        };
+    /// Empty for unknown data, which a newer peer may have written. What follows it is lost.
+    private static Optional<EventData> data(FieldReader fields) {
+        return Optional.ofNullable(
+                switch ((int) fields.number()) {
+                    case 0 -> EventData.Marker.NONE;
+                    case 1 -> EventData.Marker.STANDBY;
+                    case 2 ->
+                            new EventData.Lifetime(
+                                    fields.instant(),
+                                    fields.flag()
+                                            ? Optional.of(fields.instant())
+                                            : Optional.empty(),
+                                    fields.flag());
+                    case 3 -> new EventData.Sent((int) fields.number());
+                    case 4 -> new EventData.Failure(fields.text(), fields.text());
+                    case 5 -> new EventData.Acknowledged(fields.instant());
+                    case 6 ->
+                            new EventData.SilenceCopy(
+                                    fields.text(),
+                                    matchers(fields),
+                                    fields.instant(),
+                                    fields.instant(),
+                                    fields.instant());
+                    default -> null;
+                });
     }
 
     private static List<Matcher> matchers(FieldReader fields) {

@@ -3,6 +3,7 @@ package tocsin.incident;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventData;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
@@ -46,7 +47,7 @@ public record Acknowledgement(
     }
 
     private static Event about(Fingerprint alert, Instant now, Event.Kind kind, String detail) {
-        return Event.of(now, kind, List.of(alert), "", "", detail);
+        return Event.of(now, kind, List.of(alert), "", "", new Detail.Quote(detail));
     }
 
     Acknowledgement withdraw(String who, Instant now) {

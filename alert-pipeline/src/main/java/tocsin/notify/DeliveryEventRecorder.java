@@ -10,6 +10,8 @@ import tocsin.duration.DurationText;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
@@ -24,6 +26,7 @@ import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
+import tocsin.reason.Reason;
 import tocsin.replica.WriteResult;
 
 import java.util.ArrayList;
@@ -31,6 +34,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Renders the steps of deliveries as history events, log lines and metrics.
 final class DeliveryEventRecorder {
@@ -57,12 +61,14 @@ final class DeliveryEventRecorder {
         this.metrics = metrics;
     }
 
+    /// @param shadow whether the integration only records notifications
     void stepped(
             LogKey key,
             DeliveryEvent event,
             DeliveryMachine.Step step,
             Plan plan,
-            PendingFlush lead) {
+            PendingFlush lead,
+            boolean shadow) {
         int attempts = step.state().retry().attempts();
         metrics.overflowed(plan.selection().overflow());
         if (event instanceof DeliveryEvent.Recorded(WriteResult.Failed(String error))) {
@@ -82,8 +88,8 @@ final class DeliveryEventRecorder {
             switch (effect) {
                 case Effect.Enqueue _ -> started(key);
                 case Effect.Send send -> sending(key, send, attempts);
-                case Effect.WriteLog write -> delivered(key, write, lead);
-                case Effect.PersistFailure failure -> failed(key, failure, attempts);
+                case Effect.WriteLog write -> delivered(key, write, lead, shadow);
+                case Effect.PersistFailure failure -> failed(key, failure, attempts, shadow);
                 case Effect.Skip(var skip) -> skipped(key, skip, attempts);
                 default -> {}
             }
@@ -117,7 +123,7 @@ final class DeliveryEventRecorder {
         held(
                 key,
                 selection,
-                wait.text(),
+                detail(wait),
                 wait instanceof PeerWait.MinorityHold
                         ? EventData.Marker.NONE
                         : EventData.Marker.STANDBY);
@@ -127,52 +133,57 @@ final class DeliveryEventRecorder {
         }
     }
 
-    private void sending(LogKey key, Effect.Send send, int attempts) {
-        started(key);
-        String retry = attempts == 0 ? "" : ", attempt " + (attempts + 1);
-        String lease =
-                send.lease() instanceof LeaseResult.Granted ? "" : "; " + send.lease().text();
-        history.add(
-                event(
-                        Event.Kind.CLAIMED,
-                        key,
-                        send.plan().selection(),
-                        send.plan().reason().text() + retry + lease));
+    private static Detail detail(PeerWait wait) {
+        return switch (wait) {
+            case PeerWait.LeaseHeld held -> new Detail.LeaseHeld(held.holder());
+            case PeerWait.MinorityHold _ -> new Detail.Held(Reason.MINORITY_HOLD, wait.text());
+            case PeerWait.Syncing _, PeerWait.Standby _, PeerWait.RankDelay _ ->
+                    new Detail.Note(wait.text());
+        };
     }
 
-    private void delivered(LogKey key, Effect.WriteLog write, PendingFlush lead) {
+    private void sending(LogKey key, Effect.Send send, int attempts) {
+        started(key);
+        String why =
+                send.plan().reason().text() + (attempts == 0 ? "" : ", attempt " + (attempts + 1));
+        Detail detail =
+                switch (send.lease()) {
+                    case LeaseResult.Granted _ -> new Detail.Attempt(why, Optional.empty());
+                    case LeaseResult.HeldByPeer(var holder) ->
+                            new Detail.Attempt(why, Optional.of(holder));
+                    case LeaseResult.Unconfirmed _, LeaseResult.DiskError _ ->
+                            new Detail.Attempt(why + "; " + send.lease().text(), Optional.empty());
+                };
+        history.add(event(Event.Kind.CLAIMED, key, send.plan().selection(), detail));
+    }
+
+    private void delivered(LogKey key, Effect.WriteLog write, PendingFlush lead, boolean shadow) {
         started(key);
         reported.remove(key);
         Selection sent = write.plan().selection();
-        var detail = new StringBuilder(write.result().reply());
-        if (lead.role() instanceof DeliveryTarget.Escalation(var step)) {
-            detail.append(
-                    "; escalated: not acknowledged within %s of notifying %s"
-                            .formatted(
-                                    DurationText.format(step.after()),
-                                    lead.flush().route().receiver()));
-        }
-        if (!sent.despite().isEmpty()) {
-            detail.append("; sent to close the incident, although ")
-                    .append(String.join(" and ", sent.despite()));
-        }
-        if (!sent.late().isEmpty()) {
-            detail.append("; alerts that resolved before delivery: ").append(sent.late().size());
-        }
+        String escalation =
+                lead.role() instanceof DeliveryTarget.Escalation(var step)
+                        ? "not acknowledged within %s of notifying %s"
+                                .formatted(
+                                        DurationText.format(step.after()),
+                                        lead.flush().route().receiver())
+                        : "";
+        var detail =
+                new Detail.Sent(
+                        write.result().reply(),
+                        shadow,
+                        KeptAlerts.in(write.result().receiverData()),
+                        escalation,
+                        String.join(" and ", sent.despite()),
+                        sent.late().size());
         List<Fingerprint> alerts = fingerprints(sent.alerts());
         alerts.sort(Comparator.comparing(id -> !sent.firing().contains(id)));
         history.add(
-                Event.of(
-                                loop.now(),
-                                Event.Kind.DELIVERED,
-                                alerts,
-                                key.group(),
-                                key.place(),
-                                detail.toString())
+                Event.of(loop.now(), Event.Kind.DELIVERED, alerts, key.group(), key.place(), detail)
                         .with(new EventData.Sent(sent.firing().size())));
     }
 
-    private void failed(LogKey key, Effect.PersistFailure failed, int attempts) {
+    private void failed(LogKey key, Effect.PersistFailure failed, int attempts, boolean shadow) {
         SendFailure failure = failed.failure();
         String cause = failure.text(attempts);
         if (failed.dead()) {
@@ -194,12 +205,17 @@ final class DeliveryEventRecorder {
                 failure.kind() == SendFailure.Kind.UNKNOWN_OUTCOME
                         ? "; the receiver may have accepted it"
                         : "";
+        var detail =
+                new Detail.Failed(
+                        cause + doubt,
+                        failure.kind() == SendFailure.Kind.PERMANENT,
+                        shadow && failure.kind() != SendFailure.Kind.EVICTED);
         history.add(
                 event(
                                 failed.dead() ? Event.Kind.FAILED : Event.Kind.RETRIED,
                                 key,
                                 failed.selection(),
-                                cause + doubt)
+                                detail)
                         .with(new EventData.Failure(failure.reason(), failure.cause())));
     }
 
@@ -209,11 +225,27 @@ final class DeliveryEventRecorder {
                     .log("Discarded a pending notification: " + skip.reason().text());
         }
         if (!skip.selection().alerts().isEmpty()) {
-            held(key, skip.selection(), skip.reason().text(), EventData.Marker.NONE);
+            held(key, skip.selection(), detail(skip.reason()), EventData.Marker.NONE);
         }
     }
 
-    private void held(LogKey key, Selection selection, String reason, EventData data) {
+    private static Detail detail(SkipReason reason) {
+        return switch (reason) {
+            case SkipReason.NoAlerts _,
+                    SkipReason.NeverNotified _,
+                    SkipReason.Unchanged _,
+                    SkipReason.AlreadyResolved _ ->
+                    new Detail.Note(reason.text());
+            case SkipReason.Acknowledged _ -> new Detail.Quote(reason.text());
+            case SkipReason.Dropped _ -> new Detail.Held(Reason.OUTBOX_DROPPED, reason.text());
+            case SkipReason.IntegrationRemoved _ ->
+                    new Detail.Held(Reason.INTEGRATION_REMOVED, reason.text());
+            case SkipReason.IncidentStillFiring(var firing) ->
+                    new Detail.IncidentOpen(firing.size());
+        };
+    }
+
+    private void held(LogKey key, Selection selection, Detail reason, EventData data) {
         history.stands(
                 key.group(),
                 key.place(),
@@ -226,14 +258,7 @@ final class DeliveryEventRecorder {
         if (alerts.isEmpty()) {
             return;
         }
-        String detail =
-                "by member "
-                        + peer
-                        + ": "
-                        + entry.firing().size()
-                        + " firing, "
-                        + entry.resolved().size()
-                        + " resolved";
+        var detail = new Detail.SentByPeer(peer, entry.firing().size(), entry.resolved().size());
         history.add(
                 Event.of(
                                 entry.at(),
@@ -263,8 +288,13 @@ final class DeliveryEventRecorder {
                     case SILENCE -> Event.Kind.SILENCED;
                     case ACTIVE_TIME, MUTE_TIME -> Event.Kind.TIME_MUTED;
                 };
-        String detail =
-                (cause == Muting.Cause.ACTIVE_TIME ? "outside of " : "by ") + String.join(", ", by);
+        Detail detail =
+                switch (cause) {
+                    case INHIBITION -> inhibited(by);
+                    case SILENCE -> new Detail.Silenced(by);
+                    case ACTIVE_TIME -> new Detail.Note("outside of " + String.join(", ", by));
+                    case MUTE_TIME -> new Detail.Note("by " + String.join(", ", by));
+                };
         return Event.of(
                 loop.now(),
                 kind,
@@ -274,7 +304,16 @@ final class DeliveryEventRecorder {
                 detail);
     }
 
-    private Event event(Event.Kind kind, LogKey key, Selection selection, String detail) {
+    /// A library user's mute stage may report something other than fingerprints.
+    private static Detail inhibited(List<String> by) {
+        try {
+            return new Detail.Inhibited(by.stream().map(Fingerprint::parse).toList(), false);
+        } catch (IllegalArgumentException _) {
+            return new Detail.Unknown("by " + String.join(", ", by));
+        }
+    }
+
+    private Event event(Event.Kind kind, LogKey key, Selection selection, Detail detail) {
         return Event.of(
                 loop.now(),
                 kind,

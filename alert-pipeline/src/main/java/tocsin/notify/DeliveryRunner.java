@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.Basis;
@@ -101,6 +102,10 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     PendingNotification pending() {
         return pending;
+    }
+
+    boolean recordsOnly() {
+        return integration.notifier().recordsOnly();
     }
 
     /// Applies a reload; `target` is empty if it removed the integration.
@@ -304,7 +309,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
         Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
         logAtSend = null;
-        store.recordDelivery(key, replaced, sent, result.receiverData(), pending.repeatInterval())
+        store.recordDelivery(
+                        key,
+                        replaced,
+                        sent,
+                        KeptAlerts.removeFrom(result.receiverData()),
+                        pending.repeatInterval())
                 .thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
     }
 

@@ -8,7 +8,6 @@ import tocsin.outbox.Terms;
 import tocsin.outbox.internal.DestinationQueue;
 import tocsin.outbox.internal.Permit;
 import tocsin.outbox.internal.QueueLimits;
-import tocsin.shadow.internal.ShadowReplies;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -107,10 +106,16 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     /// Records the result of a request and returns its permit.
     ///
     /// @param target the request's target, if it is templated
-    void attempted(Permit permit, Optional<String> target, Delivery result, Duration took) {
+    /// @param recordsOnly whether no receiver was contacted
+    void attempted(
+            Permit permit,
+            Optional<String> target,
+            Delivery result,
+            Duration took,
+            boolean recordsOnly) {
         switch (result) {
-            case Delivery.Delivered delivered -> {
-                if (!ShadowReplies.isShadow(delivered.reply())) {
+            case Delivery.Delivered _ -> {
+                if (!recordsOnly) {
                     health = health.succeeded(now(), took);
                 }
                 permit.succeeded();
@@ -120,7 +125,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
                 permit.rejected();
             }
             case Delivery.TryLater(var pause, var reason, String cause, _) -> {
-                if (!ShadowReplies.isShadow(cause)) {
+                if (!recordsOnly) {
                     health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
                 }
                 if (target.isPresent()

@@ -496,7 +496,8 @@ public final class Notifications {
                 DeliveryEvent event,
                 DeliveryMachine.Step step,
                 Plan plan) {
-            recorder.stepped(key, event, step, plan, runner(key).orElseThrow().pending().lead());
+            DeliveryRunner runner = runner(key).orElseThrow();
+            recorder.stepped(key, event, step, plan, runner.pending().lead(), runner.recordsOnly());
             listeners.forEach(listener -> listener.stepped(key, before, event, step, plan));
         }
 

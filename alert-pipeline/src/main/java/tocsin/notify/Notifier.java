@@ -17,4 +17,10 @@ public interface Notifier {
     default String target(Notification notification) {
         return "";
     }
+
+    /// Whether it only records notifications, as in shadow mode. Its results then say nothing about
+    /// a receiver.
+    default boolean recordsOnly() {
+        return false;
+    }
 }

@@ -3,6 +3,7 @@ package tocsin.notify;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -135,19 +137,23 @@ record Sender(
                         : ofReplacedDestination(response);
         metrics.attempted(
                 used.name(), place.receiver(), took, result instanceof Delivery.Delivered);
-        if (parts.size() > 1 && result instanceof Delivery.Delivered(var _, String reply)) {
+        if (parts.size() > 1 && result instanceof Delivery.Delivered(var data, String reply)) {
             outboxMetrics.digested(place, parts.size());
-            // A group's next notification continues its own thread, not the digest's.
-            parts.forEach(part ->
-                    part.done()
-                            .accept(
-                                    new Delivery.Delivered(
-                                            part.notification().receiverData(),
-                                            "in a digest: " + reply)));
+            Optional<KeptAlerts> kept = KeptAlerts.in(data);
+            for (Part part : parts) {
+                // A group's next notification continues its own thread, not the digest's.
+                Map<String, String> own = part.notification().receiverData();
+                part.done()
+                        .accept(
+                                new Delivery.Delivered(
+                                        kept.map(alerts -> alerts.addTo(own)).orElse(own),
+                                        "in a digest: " + reply));
+            }
         } else {
             parts.forEach(part -> part.done().accept(result));
         }
-        request.destination.attempted(request.permit, first.target(), result, took);
+        request.destination.attempted(
+                request.permit, first.target(), result, took, used.notifier().recordsOnly());
     }
 
     /// A rejection or `Retry-After` from before a reload says nothing about the new destination.

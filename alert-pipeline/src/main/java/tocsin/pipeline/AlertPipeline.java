@@ -24,6 +24,7 @@ import tocsin.incident.IncidentSchema;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogSchema;
 import tocsin.nflog.NotificationLog;
@@ -471,11 +472,18 @@ public final class AlertPipeline {
     /// Explains why an alert was or was not notified; empty for an unknown alert. The caller passes
     /// its history, oldest first, because reading that can block.
     public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
+        return explain(alert, events, Optional.empty());
+    }
+
+    /// Like [#explain(Fingerprint, List)], with texts that say nothing about alerts outside a
+    /// scope. The caller passes only what that scope may see of the history.
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
         var sources =
                 new Explainer.Sources(
                         views, dispatcher, notifications, escalations, silences, missed, current());
         return views.alert(alert)
-                .map(view -> new Explainer(sources, view, events, loop.now()).explain());
+                .map(view -> new Explainer(sources, view, events, scope, loop.now()).explain());
     }
 
     /// Read-only views for the API.

@@ -1,8 +1,8 @@
 package tocsin.pipeline;
 
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
-import tocsin.shadow.internal.ShadowReplies;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -64,9 +64,20 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
                 Reason.RESOLUTION_SENT);
     }
 
-    /// Failed attempts, with the last error.
+    /// Failed attempts, with the last error as the outbox has it.
+    ///
+    /// @deprecated It reads the error's wording. Use [#failing(String, int, String, boolean)].
+    @Deprecated
     public static DeliveryStatus failing(String receiver, int attempts, String cause) {
-        if (ShadowReplies.isShadow(cause)) {
+        return failing(receiver, attempts, cause, ReleasedWording.failure(cause).shadow());
+    }
+
+    /// Failed attempts, with the last error.
+    ///
+    /// @param shadow whether shadow mode put them off, so that no receiver was contacted
+    public static DeliveryStatus failing(
+            String receiver, int attempts, String cause, boolean shadow) {
+        if (shadow) {
             return waiting(Reason.SHADOW_WAITING, asClause(cause));
         }
         return new DeliveryStatus(
@@ -100,11 +111,21 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
     /// Returns a copy of failed attempts that will not be retried.
     ///
     /// @param error as the outbox and the history have it
+    /// @deprecated It reads the error's wording. Use [#givenUp(boolean)].
+    @Deprecated
     public DeliveryStatus givenUp(String error) {
+        boolean permanent = ReleasedWording.failure(error).permanent();
+        return givenUp(permanent);
+    }
+
+    /// Returns a copy of failed attempts that will not be retried.
+    ///
+    /// @param permanent whether the receiver rejected the notification
+    public DeliveryStatus givenUp(boolean permanent) {
         if (rank != Rank.FAILING) {
             return this;
         }
-        return error.contains("due to unrecoverable error")
+        return permanent
                 ? because(Reason.DELIVERY_REJECTED).and("the error is permanent")
                 : because(Reason.DELIVERY_EXPIRED).and("its time in the outbox ran out");
     }

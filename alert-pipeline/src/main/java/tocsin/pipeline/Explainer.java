@@ -5,12 +5,15 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
 import tocsin.duration.DurationText;
+import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
-import tocsin.history.internal.Truncation;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.incident.Escalations;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
 import tocsin.notify.Integration;
@@ -19,6 +22,7 @@ import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
+import tocsin.outbox.Letter;
 import tocsin.outbox.Terms.Escalation;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
@@ -27,7 +31,6 @@ import tocsin.pipeline.internal.BacklogTable;
 import tocsin.reason.Reason;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
-import tocsin.shadow.internal.ShadowReplies;
 import tocsin.silence.Silence;
 import tocsin.silence.Silences;
 
@@ -78,18 +81,26 @@ final class Explainer {
     private final AlertView view;
     private final Alert alert;
     private final List<Event> events;
+    private final Optional<Scope> scope;
     private final Instant now;
     private final Optional<BacklogEntry> missed;
     private final List<DeliveryStatus> statuses = new ArrayList<>();
 
     /// @param events the alert's history, oldest first; the notification log has only each group's
     ///   last notification
-    Explainer(Sources sources, AlertView view, List<Event> events, Instant now) {
+    /// @param scope the reader's, to which `events` have been reduced
+    Explainer(
+            Sources sources,
+            AlertView view,
+            List<Event> events,
+            Optional<Scope> scope,
+            Instant now) {
         this.sources = sources;
         this.notifications = sources.notifications();
         this.view = view;
         this.alert = view.alert();
         this.events = events;
+        this.scope = scope;
         this.now = now;
         this.missed = sources.backlog().missed(alert);
     }
@@ -159,7 +170,12 @@ final class Explainer {
     /// Why a route would not have notified the alert, if it is a missed incident.
     private Optional<Muted> skipped(Route route) {
         return missed.map(incident -> incident.skips().get(route.id()))
-                .map(skip -> new Muted(skip.reason(), skip.text()));
+                .map(skip ->
+                        new Muted(
+                                skip.reason(),
+                                scope.isEmpty()
+                                        ? skip.text()
+                                        : Detail.IncidentSkipped.summary(skip.reason())));
     }
 
     private String escalation(Membership group, Escalation step) {
@@ -254,7 +270,7 @@ final class Explainer {
                 .of(key)
                 .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
                 .filter(_ -> !isHeldInMinority(key))
-                .flatMap(entry -> outbox.status(entry, group.nextFlush()))
+                .flatMap(entry -> outbox.status(entry, cause(entry, key), group.nextFlush()))
                 .or(() ->
                         group.nextFlush()
                                 .flatMap(_ -> notifications.waitsFor(key))
@@ -263,6 +279,19 @@ final class Explainer {
                                                 ? DeliveryStatus.waiting(
                                                         Reason.MINORITY_HOLD, local)
                                                 : outbox.queued(Optional.empty())));
+    }
+
+    /// An error can quote any alert of its notification. A team therefore gets the one in its own
+    /// history, and never that of the outbox.
+    private String cause(Letter entry, LogKey key) {
+        if (scope.isEmpty()) {
+            return ReleasedWording.cause(entry.cause());
+        }
+        return latest(
+                        key,
+                        event -> event.kind().isFailure() && event.receiver().equals(key.place()))
+                .map(event -> DeliveryStats.Failure.of(event).cause())
+                .orElse(entry.reason());
     }
 
     private boolean isHeldInMinority(LogKey key) {
@@ -331,7 +360,7 @@ final class Explainer {
         return latest(
                         key,
                         event -> event.kind().isDelivery() && event.receiver().equals(key.place()))
-                .filter(event -> ShadowReplies.isShadow(event.detail()))
+                .filter(event -> Detail.Sent.isShadow(event.description()))
                 .map(event -> DeliveryStatus.recorded(key.receiver(), event.at()));
     }
 
@@ -345,14 +374,16 @@ final class Explainer {
     private Optional<DeliveryStatus> truncated(LogKey key) {
         Fingerprint id = alert.fingerprint();
         return lastDelivery(key)
-                .filter(last -> Truncation.leftOut(last, id))
+                .filter(last -> Detail.Sent.leftOut(last.description(), id))
                 .map(last ->
                         latest(
                                         key,
                                         event ->
                                                 isDelivery(event, key)
-                                                        && !Truncation.leftOut(event, id)
-                                                        && !ShadowReplies.isShadow(event.detail()))
+                                                        && !Detail.Sent.leftOut(
+                                                                event.description(), id)
+                                                        && !Detail.Sent.isShadow(
+                                                                event.description()))
                                 .map(earlier -> DeliveryStatus.sent(key.receiver(), earlier.at()))
                                 .orElseGet(
                                         () -> DeliveryStatus.leftOut(key.receiver(), last.at())));
@@ -460,19 +491,23 @@ final class Explainer {
 
     /// The first cause, in the order of the mute stages.
     private Muted muted(String inactive) {
-        Optional<Alert> source =
+        List<Alert> inhibitors =
                 view.status().inhibitedBy().stream()
                         .flatMap(id -> sources.views().alert(id).stream())
                         .map(AlertView::alert)
-                        .findFirst();
-        if (source.isPresent()) {
+                        .toList();
+        if (scope.isPresent()
+                && !inhibitors.stream().map(Alert::labels).allMatch(scope.get()::contains)) {
+            return new Muted(
+                    Reason.INHIBITED, Cause.INHIBITION.words(List.of(Detail.FOREIGN_ALERT)));
+        }
+        if (!inhibitors.isEmpty()) {
+            Alert source = inhibitors.getFirst();
             return new Muted(
                     Reason.INHIBITED,
-                    Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.get().labels())))
+                    Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.labels())))
                             + " since "
-                            + time(
-                                    Collections.max(
-                                            List.of(source.get().startsAt(), alert.startsAt()))));
+                            + time(Collections.max(List.of(source.startsAt(), alert.startsAt()))));
         }
         if (!inactive.isEmpty()) {
             return new Muted(Reason.TIME_MUTED, inactive);

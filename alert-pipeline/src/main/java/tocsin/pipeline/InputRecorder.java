@@ -6,6 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
+import tocsin.history.internal.detail.Detail;
 import tocsin.loop.EventLoop;
 import tocsin.silence.Silence;
 
@@ -61,14 +62,21 @@ final class InputRecorder {
                     || wasFiring
                     || expiredAt.isPresent()
                     || posted.startsAt().isAfter(known.endsAt())) {
-                String detail = origin.isEmpty() ? "by its sender" : origin;
+                var detail = new Detail.Note(origin.isEmpty() ? "by its sender" : origin);
                 recorder.add(
                         Event.of(now, Event.Kind.RESOLVED, posted.labels(), detail).with(times));
             }
         } else if (!wasFiring) {
-            recorder.add(Event.of(now, Event.Kind.RECEIVED, posted.labels(), origin).with(times));
+            recorder.add(
+                    Event.of(now, Event.Kind.RECEIVED, posted.labels(), new Detail.Note(origin))
+                            .with(times));
         } else if (known != null && !known.annotations().equals(posted.annotations())) {
-            recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "annotations changed"));
+            recorder.add(
+                    Event.of(
+                            now,
+                            Event.Kind.UPDATED,
+                            posted.labels(),
+                            new Detail.Note("annotations changed")));
         }
     }
 
@@ -81,7 +89,13 @@ final class InputRecorder {
                         silence.endsAt(),
                         silence.updatedAt());
         recorder.add(
-                Event.of(loop.now(), Event.Kind.SILENCE, List.of(), "", "", describe(silence))
+                Event.of(
+                                loop.now(),
+                                Event.Kind.SILENCE,
+                                List.of(),
+                                "",
+                                "",
+                                new Detail.Quote(describe(silence)))
                         .with(copy));
     }
 

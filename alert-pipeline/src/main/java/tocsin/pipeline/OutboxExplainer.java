@@ -4,6 +4,8 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Notifications;
@@ -27,16 +29,12 @@ record OutboxExplainer(
         Optional<Event> lastAttempt,
         Instant now) {
     /// The status of an outbox entry; empty if it is settled.
-    Optional<DeliveryStatus> status(Letter entry, Optional<Instant> nextFlush) {
+    ///
+    /// @param cause the error that the reader may see
+    Optional<DeliveryStatus> status(Letter entry, String cause, Optional<Instant> nextFlush) {
+        Detail.Failed failure = ReleasedWording.failure(entry.cause());
         DeliveryStatus failing =
-                DeliveryStatus.failing(
-                        key.receiver(),
-                        entry.attempts(),
-                        entry.cause()
-                                .replaceFirst(
-                                        "^notify retry canceled due to unrecoverable error after"
-                                                + " \\d+ attempts: ",
-                                        ""));
+                DeliveryStatus.failing(key.receiver(), entry.attempts(), cause, failure.shadow());
         return switch (entry.state()) {
             case PENDING, ASKED ->
                     Optional.of(
@@ -46,7 +44,7 @@ record OutboxExplainer(
             case DEAD ->
                     Optional.of(
                             (entry.attempts() > 0
-                                            ? failing.givenUp(entry.cause())
+                                            ? failing.givenUp(failure.permanent())
                                             : DeliveryStatus.notSent(
                                                     Reason.DELIVERY_EXPIRED, entry.cause()))
                                     .withOutlook(

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.cluster.PeerChannel;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -106,6 +107,16 @@ final class HistoryReplicationTest {
         List.copyOf(members.keySet()).forEach(this::stop);
     }
 
+    private static Event sentBy(long millisAgo, String member) {
+        return Event.of(
+                NOW.minusMillis(millisAgo),
+                Event.Kind.TOLD_ELSEWHERE,
+                List.of(new Fingerprint(1)),
+                "g",
+                "pager/webhook[0]",
+                new Detail.SentByPeer(member, 1, 0));
+    }
+
     private static Event event(long millisAgo, Event.Kind kind, String detail) {
         return Event.of(
                 NOW.minusMillis(millisAgo),
@@ -134,12 +145,12 @@ final class HistoryReplicationTest {
         for (Member member : List.of(start("a"), start("b"))) {
             member.history().add(event(4, Event.Kind.GROUPED, "grouped"));
             member.history().add(event(3, Event.Kind.DELIVERED, "ok"));
-            member.history().add(event(3, Event.Kind.TOLD_ELSEWHERE, "by member a: 1 firing"));
-            member.history().add(event(1, Event.Kind.TOLD_ELSEWHERE, "by member old: 1 firing"));
+            member.history().add(sentBy(3, "a"));
+            member.history().add(sentBy(1, "old"));
         }
         for (Member member : members.values()) {
             assertThat(member.details(EventQuery.ALL))
-                    .containsExactly("grouped", "ok", "ok", "by member old: 1 firing");
+                    .containsExactly("grouped", "ok", "ok", "by member old: 1 firing, 0 resolved");
         }
     }
 

@@ -8,6 +8,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.internal.Rejection;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.outbox.Health;
@@ -172,8 +173,39 @@ final class DeliveryReasonsTest {
     }
 
     @Test
-    void whatShadowModeRecordedIsNeitherSentNorASuccessOfTheReceiver() {
+    void aReceiverThatRepliesLikeShadowModeWasNotified() {
         world.answer = _ -> new Delivery.Delivered(Map.of(), "shadow mode: recorded, not sent");
+        start();
+        assertReason(post("Down", "1", 15), Reason.SENT, "Sent to pager");
+    }
+
+    @Test
+    void aTeamDoesNotGetAnErrorThatItsHistoryLacks() {
+        World.Member member = start();
+        for (String error : List.of("status 503: secret", "shadow mode: secret")) {
+            world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, error);
+            Alert alert = post("Down" + error.length(), "1", 15);
+            assertThat(
+                            member.pipeline
+                                    .explain(alert.fingerprint(), List.of())
+                                    .orElseThrow()
+                                    .verdict())
+                    .contains("secret");
+            assertThat(
+                            member.pipeline
+                                    .explain(
+                                            alert.fingerprint(),
+                                            List.of(),
+                                            Optional.of(Scope.of("instance", "1")))
+                                    .orElseThrow()
+                                    .toString())
+                    .doesNotContain("secret");
+        }
+    }
+
+    @Test
+    void whatShadowModeRecordedIsNeitherSentNorASuccessOfTheReceiver() {
+        world.recordsOnly = true;
         start();
         assertReason(
                 post("Down", "1", 15),

@@ -55,6 +55,7 @@ final class World {
     /// The members that sent each group.
     final Map<String, Set<String>> senders = new HashMap<>();
 
+    boolean recordsOnly;
     Function<Notification, Delivery> answer = _ -> new Delivery.Delivered(Map.of(), "ok");
     Duration sendTakes = Duration.ZERO;
 
@@ -318,6 +319,11 @@ final class World {
     }
 
     private final class Endpoint implements Notifier {
+        @Override
+        public boolean recordsOnly() {
+            return recordsOnly;
+        }
+
         @Override
         public Delivery send(Notification notification) {
             requests.add(notification);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import tocsin.alert.Alert;
-import tocsin.history.internal.Truncation;
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
@@ -52,11 +52,11 @@ public final class WebhookBody {
     public Delivery noted(Delivery result) {
         return truncated > 0 && result instanceof Delivery.Delivered(var data, String reply)
                 ? new Delivery.Delivered(
-                        data,
-                        reply
-                                + Truncation.note(
+                        KeptAlerts.of(
                                         alerts.stream().map(Alert::fingerprint).toList(),
-                                        alerts.size() + truncated))
+                                        alerts.size() + truncated)
+                                .addTo(data),
+                        reply)
                 : result;
     }
 

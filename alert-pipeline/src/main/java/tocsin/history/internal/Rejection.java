@@ -2,6 +2,7 @@ package tocsin.history.internal;
 
 import tocsin.history.Event;
 import tocsin.history.EventData;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 
@@ -53,7 +54,7 @@ public record Rejection(Instant at, Reason reason, Labels labels, boolean exact,
                 kept,
                 "",
                 "",
-                cut(message, MAX_MESSAGE_CHARS),
+                new Detail.Quote(cut(message, MAX_MESSAGE_CHARS)),
                 new EventData.Failure(reason.code(), exact ? EXACT : ""));
     }
 

@@ -52,20 +52,15 @@ public record BacklogEntry(
 
         /// The typed reason.
         public Reason reason() {
-            return reasonOf(text);
-        }
-
-        /// The typed reason for the text of a skip, which is all that its history event has.
-        public static Reason reasonOf(String text) {
-            if (text.equals(PastMuting.TOO_SHORT.text())) {
-                return Reason.ENDED_BEFORE_FLUSH;
-            }
-            if (text.startsWith(PastMuting.AT_THE_TIME + "inhibited")) {
-                return Reason.INHIBITED;
-            }
-            return text.startsWith(PastMuting.AT_THE_TIME + "silenced")
-                    ? Reason.SILENCED
-                    : Reason.TIME_MUTED;
+            return switch (cause) {
+                case INHIBITION -> Reason.INHIBITED;
+                case SILENCE -> Reason.SILENCED;
+                case ACTIVE_TIME -> Reason.TIME_MUTED;
+                case MUTE_TIME ->
+                        by.equals(PastMuting.TOO_SHORT.by())
+                                ? Reason.ENDED_BEFORE_FLUSH
+                                : Reason.TIME_MUTED;
+            };
         }
     }
 

@@ -3,15 +3,18 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.BacklogTable.Outcome;
+import tocsin.reason.Reason;
 import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,13 +160,17 @@ final class BacklogSequencer {
         if (isStored || isNewest) {
             store(incident, incident.alert());
         }
-        String reasons =
+        List<Skip> skips =
                 incident.skips().values().stream()
-                        .map(Skip::text)
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining("; "));
-        withhold(incident, Outcome.SKIPPED, reasons);
+                        .sorted(Comparator.comparing(Skip::text))
+                        .toList();
+        var detail =
+                new Detail.IncidentSkipped(
+                        skips.stream().map(Skip::reason).findFirst().orElse(Reason.UNKNOWN),
+                        skips.stream().map(Skip::text).distinct().collect(Collectors.joining("; ")),
+                        incident.origin());
+        table.count(Outcome.SKIPPED);
+        parts.recorder().add(Event.of(now(), Event.Kind.HELD, incident.alert().labels(), detail));
     }
 
     /// Moves a firing alert behind the missed incidents, unless it has been notified.
@@ -242,12 +249,14 @@ final class BacklogSequencer {
     }
 
     /// The history's record of an incident that gets no notifications of its own.
+    ///
+    /// @param reason names no alert
     static Event withheld(BacklogEntry incident, String reason, Instant now) {
         return Event.of(
                 now,
                 Event.Kind.HELD,
                 incident.alert().labels(),
-                reason + " (" + incident.origin() + ")");
+                new Detail.Note(reason + " (" + incident.origin() + ")"));
     }
 
     private boolean store(BacklogEntry incident, Alert version) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// end. An instance caches what it reads, so use it within one task.
 final class PastMuting {
     private static final int MAX_REASONS = 3;
-    static final String AT_THE_TIME = "at the time, it was ";
+    private static final String AT_THE_TIME = "at the time, it was ";
 
     /// Muting is reported by cause, and the wait for a first flush is closest to a time interval.
     static final Skip TOO_SHORT =

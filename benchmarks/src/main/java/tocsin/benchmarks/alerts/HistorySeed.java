@@ -6,6 +6,7 @@ import tocsin.history.DiskHistory;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.HistorySettings;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 
@@ -78,7 +79,7 @@ public final class HistorySeed {
         String group = "{}:" + alert.retain(Set.of("alertname", "instance"));
         String integration = "pager/webhook[0]";
         var times = new EventData.Lifetime(at, Optional.empty(), false);
-        sender.add(Event.of(at, Event.Kind.RECEIVED, alert, "").with(times));
+        sender.add(Event.of(at, Event.Kind.RECEIVED, alert, new Detail.Note("")).with(times));
         members.forEach(member ->
                 member.add(
                         Event.of(
@@ -87,7 +88,7 @@ public final class HistorySeed {
                                 alerts,
                                 group,
                                 "pager",
-                                "next flush " + at.plusSeconds(30))));
+                                new Detail.Grouped(at.plusSeconds(30)))));
         sender.add(
                 Event.of(
                         at.plusSeconds(30),
@@ -95,7 +96,7 @@ public final class HistorySeed {
                         alerts,
                         group,
                         integration,
-                        "first notification"));
+                        new Detail.Attempt("first notification", Optional.empty())));
         sender.add(
                 Event.of(
                         at.plusSeconds(31),
@@ -103,7 +104,7 @@ public final class HistorySeed {
                         alerts,
                         group,
                         integration,
-                        "unexpected status code 503"));
+                        new Detail.Failed("unexpected status code 503", false, false)));
         sender.add(
                 Event.of(
                         at.plusSeconds(32),
@@ -111,7 +112,7 @@ public final class HistorySeed {
                         alerts,
                         group,
                         integration,
-                        "first notification, attempt 2"));
+                        new Detail.Attempt("first notification, attempt 2", Optional.empty())));
         sender.add(
                 Event.of(
                                 at.plusSeconds(33),
@@ -119,10 +120,14 @@ public final class HistorySeed {
                                 alerts,
                                 group,
                                 integration,
-                                "status 200")
+                                new Detail.Sent("status 200", false))
                         .with(new EventData.Sent(1)));
         sender.add(
-                Event.of(at.plusSeconds(200), Event.Kind.RESOLVED, alert, "by its sender")
+                Event.of(
+                                at.plusSeconds(200),
+                                Event.Kind.RESOLVED,
+                                alert,
+                                new Detail.Note("by its sender"))
                         .with(times));
         sender.add(
                 Event.of(
@@ -131,7 +136,7 @@ public final class HistorySeed {
                                 alerts,
                                 group,
                                 integration,
-                                "status 200")
+                                new Detail.Sent("status 200", false))
                         .with(new EventData.Sent(0)));
     }
 }

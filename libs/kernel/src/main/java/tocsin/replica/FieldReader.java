@@ -172,6 +172,11 @@ public final class FieldReader {
         return Map.copyOf(values);
     }
 
+    /// Whether any bytes are left.
+    public boolean hasMore() {
+        return next < bytes.length;
+    }
+
     /// Checks that all bytes were read.
     public void end() {
         if (next != bytes.length) {

@@ -5,6 +5,7 @@ import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Explanation;
@@ -39,8 +40,9 @@ record PipelineExplainSource(PipelinePart part, MemoryPool memory) implements Ex
     }
 
     @Override
-    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
-        return ask(pipeline -> pipeline.explain(alert, events));
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
+        return ask(pipeline -> pipeline.explain(alert, events, scope));
     }
 
     @Override

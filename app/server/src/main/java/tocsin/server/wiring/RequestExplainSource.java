@@ -5,6 +5,7 @@ import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
@@ -40,8 +41,9 @@ record RequestExplainSource(ExplainSource all) implements ExplainSource {
     }
 
     @Override
-    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
-        return forRequest().explain(alert, events);
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
+        return forRequest().explain(alert, events, scope);
     }
 
     @Override

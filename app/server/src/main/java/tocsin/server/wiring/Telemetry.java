@@ -181,6 +181,11 @@ final class Telemetry implements AutoCloseable {
         }
 
         @Override
+        public boolean recordsOnly() {
+            return plain.recordsOnly();
+        }
+
+        @Override
         public String target(Notification notification) {
             return plain.target(notification);
         }

@@ -6,13 +6,16 @@ import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.StoredEvent;
-import tocsin.history.internal.Truncation;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.reason.Description;
 import tocsin.replica.Replication;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,16 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /// Replaces the fingerprints, silence IDs and member names in some events with names that people
 /// know.
 final class EventNames {
-    private static final Pattern MEMBER = Pattern.compile("(?<=member )[^\\s:;,]+");
-    private static final Pattern SOURCE = Pattern.compile("by ([0-9a-f]{16})");
-    private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
-
     private final EventStore history;
     private final Map<Fingerprint, Labels> labels = new HashMap<>();
     private final Map<String, String> silences = new HashMap<>();
@@ -57,8 +54,8 @@ final class EventNames {
             if (event.kind() == Event.Kind.REFUSED && !event.alerts().isEmpty()) {
                 labels.put(event.alerts().getFirst(), event.labels()); // they may be shortened
             }
-            if (event.kind() == Event.Kind.SILENCED) {
-                ID.matcher(event.detail()).results().forEach(id -> silenceIds.add(id.group()));
+            if (event.description() instanceof Detail.Silenced(var ids)) {
+                silenceIds.addAll(ids);
             }
         }
         source.labels(alerts).forEach(this::remember);
@@ -84,11 +81,8 @@ final class EventNames {
     }
 
     private static Optional<Fingerprint> inhibitor(Event event) {
-        return event.kind() == Event.Kind.INHIBITED
-                ? SOURCE.matcher(event.detail())
-                        .results()
-                        .findFirst()
-                        .map(found -> Fingerprint.parse(found.group(1)))
+        return event.description() instanceof Detail.Inhibited inhibited
+                ? inhibited.sources().stream().findFirst()
                 : Optional.empty();
     }
 
@@ -101,26 +95,36 @@ final class EventNames {
     }
 
     String describe(Event event) {
-        return switch (event.kind()) {
-            case INHIBITED ->
-                    inhibitor(event).map(source -> "by " + name(source)).orElse(event.detail());
-            case SILENCED -> replace(ID, event.detail(), id -> silences.getOrDefault(id, id));
-            case HELD, CLAIMED, TOLD_ELSEWHERE -> withHosts(event.detail());
-            case DELIVERED -> Truncation.readable(event.detail());
-            case FAILED -> DeliveryStats.Failure.of(event).cause();
-            case GROUPED, EXPIRED -> event.detail().replaceFirst("\\.\\d+Z", "Z");
-            default -> event.detail();
+        if (event.kind() == Event.Kind.FAILED) {
+            return DeliveryStats.Failure.of(event).cause();
+        }
+        // The event's text may go on with a count of the alerts that it does not list.
+        return inhibitor(event)
+                .map(source -> "by " + name(source))
+                .orElseGet(() ->
+                        event.detail()
+                                .replace(
+                                        event.description().text(),
+                                        named(event.description()).text()));
+    }
+
+    private Description named(Description description) {
+        return switch (description) {
+            case Detail.Silenced(var ids) ->
+                    new Detail.Silenced(
+                            ids.stream().map(id -> silences.getOrDefault(id, id)).toList());
+            case Detail.LeaseHeld(String member) -> new Detail.LeaseHeld(history.host(member));
+            case Detail.Attempt(String why, var holder) ->
+                    new Detail.Attempt(why, holder.map(history::host));
+            case Detail.SentByPeer(String member, int firing, int resolved) ->
+                    new Detail.SentByPeer(history.host(member), firing, resolved);
+            case Detail.Sent sent -> sent.with(sent.kept().map(KeptAlerts::unlisted));
+            case Detail.Grouped(Instant at) ->
+                    new Detail.Grouped(at.truncatedTo(ChronoUnit.SECONDS));
+            case Detail.Expired(Instant at) ->
+                    new Detail.Expired(at.truncatedTo(ChronoUnit.SECONDS));
+            default -> description;
         };
-    }
-
-    private String withHosts(String text) {
-        return replace(MEMBER, text, history::host);
-    }
-
-    private static String replace(Pattern pattern, String text, UnaryOperator<String> names) {
-        return pattern.matcher(text)
-                .replaceAll(found ->
-                        java.util.regex.Matcher.quoteReplacement(names.apply(found.group())));
     }
 
     EventLine line(StoredEvent stored, Optional<Fingerprint> subject) {

@@ -308,7 +308,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         List<StoredEvent> stored = events(id, at);
         List<Event> events = stored.stream().map(StoredEvent::event).toList();
         Optional<Explanation> current =
-                at.isPresent() ? Optional.empty() : source.explain(id, events);
+                at.isPresent() ? Optional.empty() : source.explain(id, events, Optional.empty());
         if (current.isEmpty() && events.isEmpty()) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
@@ -28,7 +29,8 @@ public interface ExplainSource {
     /// The current state of an alert; empty once it has left the alert store.
     ///
     /// @param events its history, oldest first
-    Optional<Explanation> explain(Fingerprint alert, List<Event> events);
+    /// @param scope what the texts may mention; a source with a scope of its own uses that
+    Optional<Explanation> explain(Fingerprint alert, List<Event> events, Optional<Scope> scope);
 
     /// The alerts in the store, including recently resolved ones.
     List<Alert> alerts();

@@ -3,9 +3,11 @@ package tocsin.server.explain;
 import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.internal.Rejection;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.reason.Reason;
@@ -80,9 +82,11 @@ public final class LoadFailures {
                             MARK,
                             "",
                             "",
-                            "no longer: the configuration on "
-                                    + host
-                                    + " has loaded without errors"));
+                            new Detail.Note(
+                                    "no longer: the configuration on "
+                                            + host
+                                            + " has loaded without errors"),
+                            EventData.Marker.NONE));
         }
         Stream<Rejection> general =
                 failures.stream()

@@ -8,6 +8,7 @@ import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
 import tocsin.history.Occurrences;
 import tocsin.history.StoredEvent;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
@@ -16,7 +17,6 @@ import tocsin.server.explain.NoiseReport.Count;
 import tocsin.server.explain.NoiseReport.Flapping;
 import tocsin.server.explain.NoiseReport.Timing;
 import tocsin.server.replay.Night;
-import tocsin.shadow.internal.ShadowReplies;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -106,8 +106,8 @@ public final class NoiseAnalysis {
         EventQuery range = EventQuery.ALL.since(since).before(until);
         EventQuery firing =
                 range.kinds(Event.Kind::isDelivery).where(event -> !event.firing().isEmpty());
-        EventQuery deliveries = firing.where(event -> !ShadowReplies.isShadow(event.detail()));
-        countRecorded(firing.where(event -> ShadowReplies.isShadow(event.detail())));
+        EventQuery deliveries = firing.where(event -> !Detail.Sent.isShadow(event.description()));
+        countRecorded(firing.where(event -> Detail.Sent.isShadow(event.description())));
         Occurrences.read(history, range, source.memory(), this::countOccurrence);
         nameOlderAlerts(deliveries, since);
         day(since)

@@ -7,15 +7,12 @@ import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.Rejection;
-import tocsin.history.internal.Truncation;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.notify.plan.SkipReason;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
-import tocsin.shadow.internal.ShadowReplies;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -31,8 +28,6 @@ import java.util.function.Predicate;
 /// Reconstructs from an alert's events what had happened to its latest occurrence.
 final class PastState {
     static final String REJECTED = "rejected";
-
-    private static final String NEXT_FLUSH = "next flush ";
 
     /// @param receiver with or without its integration
     private record Destination(String group, String receiver) {}
@@ -102,15 +97,20 @@ final class PastState {
             }
             case RETRIED, FAILED -> {
                 muting.remove(route);
+                Detail.Failed failed =
+                        event.description() instanceof Detail.Failed typed
+                                ? typed
+                                : new Detail.Failed(event.detail(), false, false);
                 DeliveryStatus failing =
                         DeliveryStatus.failing(
                                 event.receiverName(),
                                 failures.merge(destination, 1, Integer::sum),
-                                DeliveryStats.Failure.of(event).cause());
+                                DeliveryStats.Failure.of(event).cause(),
+                                failed.shadow());
                 statuses.put(
                         destination,
                         event.kind() == Event.Kind.FAILED
-                                ? failing.givenUp(event.detail())
+                                ? failing.givenUp(failed.permanent())
                                 : failing);
             }
             case CLAIMED -> {
@@ -160,18 +160,12 @@ final class PastState {
         return before.rank() == DeliveryStatus.Rank.SENT ? before : next;
     }
 
-    /// Events have only the text of a [SkipReason] or of a wait for peers.
     private static Reason heldReason(Event event) {
-        if (event.data() == EventData.Marker.STANDBY) {
-            return Reason.QUEUED;
-        }
-        if (event.detail().equals(new SkipReason.IntegrationRemoved().text())) {
-            return Reason.INTEGRATION_REMOVED;
-        }
-        if (event.detail().startsWith("dropped from the outbox")) {
-            return Reason.OUTBOX_DROPPED;
-        }
-        return event.detail().endsWith("(minority_hold)") ? Reason.MINORITY_HOLD : Reason.UNKNOWN;
+        return switch (event.description()) {
+            case Detail.Held held -> held.reason();
+            case Detail.IncidentSkipped skipped -> skipped.reason();
+            default -> event.data() == EventData.Marker.STANDBY ? Reason.QUEUED : Reason.UNKNOWN;
+        };
     }
 
     private void ended(Event event) {
@@ -200,10 +194,7 @@ final class PastState {
     /// An incident from a backlog says nothing about a later one that is firing.
     private void skippedIncident(Destination destination, Event event) {
         if (end.isPresent()) {
-            statuses.put(
-                    destination,
-                    DeliveryStatus.notSent(
-                            BacklogEntry.Skip.reasonOf(event.detail()), event.detail()));
+            statuses.put(destination, DeliveryStatus.notSent(heldReason(event), event.detail()));
         }
     }
 
@@ -230,12 +221,12 @@ final class PastState {
                 event.data() instanceof EventData.Sent
                         ? event.firing().contains(alert)
                         : end.isEmpty();
-        if (ShadowReplies.isShadow(event.detail())) {
+        if (Detail.Sent.isShadow(event.description())) {
             if (asFiring || recovered) {
                 statuses.put(
                         destination, DeliveryStatus.recorded(event.receiverName(), event.at()));
             }
-        } else if (asFiring && Truncation.leftOut(event, alert)) {
+        } else if (asFiring && Detail.Sent.leftOut(event.description(), alert)) {
             statuses.merge(
                     destination,
                     DeliveryStatus.leftOut(event.receiverName(), event.at()),
@@ -356,10 +347,10 @@ final class PastState {
     private record Flush(Instant at, String receiver, boolean isFirst, String setting) {}
 
     private Optional<Flush> flush(Event joined) {
-        if (!joined.detail().startsWith(NEXT_FLUSH)) {
+        if (!(joined.description() instanceof Detail.Grouped grouped)) {
             return Optional.empty();
         }
-        Instant next = Instant.parse(joined.detail().substring(NEXT_FLUSH.length()));
+        Instant next = grouped.nextFlush();
         Optional<Route> route =
                 routing.routes().stream()
                         .filter(each ->

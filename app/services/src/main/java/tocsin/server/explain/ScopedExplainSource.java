@@ -16,13 +16,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /// The alerts and history of one scope, for one request or replay. Not thread-safe.
 public final class ScopedExplainSource implements ExplainSource {
-    /// How the status of a failing integration starts.
-    private static final String FAILED = "Delivery to ";
-
     private final ExplainSource all;
     private final Scope scope;
     private final EventStore history;
@@ -60,11 +56,11 @@ public final class ScopedExplainSource implements ExplainSource {
     }
 
     @Override
-    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
-        return all.explain(alert, events)
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> ignored) {
+        return all.explain(alert, events, Optional.of(scope))
                 .filter(found -> scope.contains(found.alert().alert().labels()))
-                .map(this::withoutForeignInhibitors)
-                .map(found -> withoutSharedReplies(found, events));
+                .map(this::withoutForeignInhibitors);
     }
 
     private Explanation withoutForeignInhibitors(Explanation found) {
@@ -75,13 +71,6 @@ public final class ScopedExplainSource implements ExplainSource {
         }
         List<Fingerprint> visible =
                 labels(Set.copyOf(status.inhibitedBy())).stream().map(Labels::fingerprint).toList();
-        if (visible.containsAll(status.inhibitedBy())) {
-            return found;
-        }
-        List<Explanation.Way> routes =
-                found.ways().stream()
-                        .map(route -> withTexts(route, each -> anonymous(each.why())))
-                        .toList();
         return new Explanation(
                 new AlertView(
                         view.alert(),
@@ -89,76 +78,9 @@ public final class ScopedExplainSource implements ExplainSource {
                                 status.state(), status.silencedBy(), visible, status.mutedBy()),
                         view.receivers()),
                 found.state(),
-                routes,
-                anonymous(found.verdict()),
+                found.ways(),
+                found.verdict(),
                 found.reason());
-    }
-
-    /// A provider's error is shown only if the history has it for a notification of this scope
-    /// alone.
-    private static Explanation withoutSharedReplies(Explanation found, List<Event> events) {
-        List<Explanation.Way> routes =
-                found.ways().stream()
-                        .map(route ->
-                                withTexts(
-                                        route,
-                                        each ->
-                                                each.why().startsWith(FAILED)
-                                                                && !failedAlone(route, each, events)
-                                                        ? FAILED
-                                                                + each.place()
-                                                                + " failed; its reply may concern"
-                                                                + " alerts outside your scope"
-                                                        : each.why()))
-                        .toList();
-        if (routes.equals(found.ways())) {
-            return found;
-        }
-        String verdict =
-                routes.stream()
-                        .flatMap(route -> route.ears().stream())
-                        .map(Explanation.Ear::why)
-                        .filter(text -> text.startsWith(FAILED))
-                        .findFirst()
-                        .orElseThrow();
-        return new Explanation(found.alert(), found.state(), routes, verdict, found.reason());
-    }
-
-    private static boolean failedAlone(
-            Explanation.Way route, Explanation.Ear integration, List<Event> events) {
-        return events.reversed().stream()
-                .filter(event ->
-                        event.kind().isFailure()
-                                && event.group().equals(route.groupKey())
-                                && event.receiver().equals(integration.place()))
-                .findFirst()
-                .filter(event -> !event.detail().endsWith(ScopedHistory.SHARED))
-                .isPresent();
-    }
-
-    private static Explanation.Way withTexts(
-            Explanation.Way route, Function<Explanation.Ear, String> text) {
-        return new Explanation.Way(
-                route.routeId(),
-                route.receiver(),
-                route.groupKey(),
-                route.groupLabels(),
-                route.nextFlush(),
-                route.mutedBy(),
-                route.muted(),
-                route.ears().stream()
-                        .map(each ->
-                                new Explanation.Ear(
-                                        each.place(),
-                                        each.lastTold(),
-                                        text.apply(each),
-                                        each.reason()))
-                        .toList());
-    }
-
-    /// An alert's name can be any text, so all that follows it is dropped too.
-    private static String anonymous(String text) {
-        return text.replaceFirst("(?s)(inhibited by ).*", "$1" + ScopedHistory.FOREIGN_ALERT);
     }
 
     @Override

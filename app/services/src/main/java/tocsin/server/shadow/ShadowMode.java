@@ -11,6 +11,7 @@ import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
@@ -109,7 +110,18 @@ public final class ShadowMode implements AutoCloseable {
                             real.sendResolved(),
                             real.closesIncidents(),
                             real.settings(),
-                            notification -> record(notification, isReported)));
+                            new Notifier() {
+                                @Override
+                                public Delivery send(Notification notification)
+                                        throws InterruptedException {
+                                    return record(notification, isReported);
+                                }
+
+                                @Override
+                                public boolean recordsOnly() {
+                                    return true;
+                                }
+                            }));
         }
         return new Receiver(receiver.name(), receiver.labels(), integrations);
     }

@@ -5,6 +5,7 @@ import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
@@ -28,7 +29,8 @@ record HistoryOnly(EventStore history) implements ExplainSource {
     }
 
     @Override
-    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
         return Optional.empty();
     }
 

@@ -13,10 +13,10 @@ import tocsin.history.Event.Kind;
 import tocsin.history.EventData;
 import tocsin.history.EventStore;
 import tocsin.history.internal.Rejection;
-import tocsin.history.internal.Truncation;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Labels;
-import tocsin.notify.lease.PeerWait;
-import tocsin.notify.plan.SkipReason;
+import tocsin.reason.Description;
 import tocsin.reason.Reason;
 
 import java.io.IOException;
@@ -32,12 +32,14 @@ final class PastReasonsTest {
     private static final Labels ALERT = Labels.of("alertname", "Down");
     private static final String PAGER = "pager/webhook[0]";
     private static final Event RECEIVED = Event.of(at(0), Kind.RECEIVED, ALERT, "");
-    private static final Event GROUPED = inGroup(0, Kind.GROUPED, "pager", "next flush " + at(30));
+    private static final Event GROUPED =
+            inGroup(0, Kind.GROUPED, "pager", new Detail.Grouped(at(30)));
     private static final Event RECORDED =
-            inGroup(30, Kind.DELIVERED, PAGER, "shadow mode: recorded, not sent")
+            inGroup(30, Kind.DELIVERED, PAGER, new Detail.Sent("recorded", true))
                     .with(new EventData.Sent(1));
     private static final Event SENT =
-            inGroup(30, Kind.DELIVERED, PAGER, "status 200").with(new EventData.Sent(1));
+            inGroup(30, Kind.DELIVERED, PAGER, new Detail.Sent("status 200", false))
+                    .with(new EventData.Sent(1));
 
     private @TempDir Path folder;
 
@@ -45,7 +47,7 @@ final class PastReasonsTest {
         return TestSamples.NOW.plusSeconds(seconds);
     }
 
-    private static Event inGroup(int seconds, Kind kind, String receiver, String detail) {
+    private static Event inGroup(int seconds, Kind kind, String receiver, Description detail) {
         return Event.of(at(seconds), kind, List.of(ALERT.fingerprint()), "{}:{}", receiver, detail);
     }
 
@@ -111,7 +113,12 @@ final class PastReasonsTest {
                                 35,
                                 Kind.DELIVERED,
                                 PAGER,
-                                Truncation.note(List.of(Labels.EMPTY.fingerprint()), 2))
+                                new Detail.Sent("", false)
+                                        .with(
+                                                Optional.of(
+                                                        KeptAlerts.of(
+                                                                List.of(Labels.EMPTY.fingerprint()),
+                                                                2))))
                         .with(SENT.data());
         assertThat(reason(RECEIVED, GROUPED, without)).isEqualTo(Reason.TRUNCATED);
         assertThat(reason(RECEIVED, GROUPED, SENT, without)).isEqualTo(Reason.SENT);
@@ -157,19 +164,44 @@ final class PastReasonsTest {
     void mutingAndHoldsAreTyped() throws IOException {
         Map<Event, Reason> expected =
                 Map.of(
-                        inGroup(30, Kind.SILENCED, "pager", "by x"), Reason.SILENCED,
-                        inGroup(30, Kind.INHIBITED, "pager", "by x"), Reason.INHIBITED,
-                        inGroup(30, Kind.TIME_MUTED, "pager", "by x"), Reason.TIME_MUTED,
-                        inGroup(30, Kind.CLAIMED, PAGER, ""), Reason.SENDING,
-                        inGroup(30, Kind.HELD, PAGER, new SkipReason.IntegrationRemoved().text()),
+                        inGroup(30, Kind.SILENCED, "pager", new Detail.Silenced(List.of("x"))),
+                                Reason.SILENCED,
+                        inGroup(30, Kind.INHIBITED, "pager", new Detail.Inhibited(List.of(), true)),
+                                Reason.INHIBITED,
+                        inGroup(30, Kind.TIME_MUTED, "pager", new Detail.Note("by x")),
+                                Reason.TIME_MUTED,
+                        inGroup(30, Kind.CLAIMED, PAGER, new Detail.Attempt("", Optional.empty())),
+                                Reason.SENDING,
+                        inGroup(
+                                        30,
+                                        Kind.HELD,
+                                        PAGER,
+                                        new Detail.Held(Reason.INTEGRATION_REMOVED, "x")),
                                 Reason.INTEGRATION_REMOVED,
-                        inGroup(30, Kind.HELD, PAGER, new SkipReason.Dropped(at(30)).text()),
+                        inGroup(30, Kind.HELD, PAGER, new Detail.Held(Reason.OUTBOX_DROPPED, "x")),
                                 Reason.OUTBOX_DROPPED,
-                        inGroup(30, Kind.HELD, PAGER, new PeerWait.MinorityHold(at(90)).text()),
+                        inGroup(30, Kind.HELD, PAGER, new Detail.Held(Reason.MINORITY_HOLD, "x")),
                                 Reason.MINORITY_HOLD);
         for (var each : expected.entrySet()) {
             assertThat(reason(RECEIVED, GROUPED, each.getKey())).isEqualTo(each.getValue());
         }
+    }
+
+    @Test
+    void wordingDecidesNothing() throws IOException {
+        Event reply =
+                inGroup(30, Kind.DELIVERED, PAGER, new Detail.Sent("shadow mode [kept 0]", false));
+        assertThat(reason(RECEIVED, GROUPED, reply)).isEqualTo(Reason.SENT);
+        Event rejected = inGroup(30, Kind.FAILED, PAGER, new Detail.Failed("no", true, false));
+        assertThat(reason(RECEIVED, GROUPED, rejected)).isEqualTo(Reason.DELIVERY_REJECTED);
+        Event skipped =
+                Event.of(
+                        at(10),
+                        Kind.HELD,
+                        ALERT,
+                        new Detail.IncidentSkipped(
+                                Reason.ENDED_BEFORE_FLUSH, "too short", "a backlog"));
+        assertThat(reason(resolved(10), skipped)).isEqualTo(Reason.ENDED_BEFORE_FLUSH);
     }
 
     @Test
@@ -189,7 +221,7 @@ final class PastReasonsTest {
                 .isEqualTo(Reason.SHADOW_RECORDED);
         try (var history = new DiskHistory(folder, 1 << 20, new PrometheusRegistry())) {
             Event copy =
-                    inGroup(30, Kind.DELIVERED, "pager/webhook[1]", RECORDED.detail())
+                    inGroup(30, Kind.DELIVERED, "pager/webhook[1]", RECORDED.description())
                             .with(RECORDED.data());
             List.of(RECEIVED, RECORDED, copy).forEach(history::add);
         }
