@@ -2,20 +2,8 @@ package tocsin.testkit;
 
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
-import tocsin.replica.ReplicatedMap;
+import tocsin.replica.MemoryMap;
 import tocsin.replica.Replication;
-import tocsin.replica.Stamp;
-import tocsin.replica.Versioned;
-
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 
 /// In-memory maps that merge by their schema. Values pass through their codec, so tests also cover
 /// the encoding.
@@ -28,87 +16,11 @@ public final class HomeReplication implements Replication {
     }
 
     @Override
-    public <K, V> HomeMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {
-        return new HomeMap<>(schema, owner, member);
-    }
-
-    /// A map in memory.
-    public static final class HomeMap<K, V> implements ReplicatedMap<K, V> {
-        private final Map<K, Versioned<V>> entries = new HashMap<>();
-        private final List<Watcher<K, V>> watchers = new ArrayList<>();
-        private final MapSchema<K, V> schema;
-        private final EventLoop loop;
-        private final String member;
-        private long hlc;
-
-        private HomeMap(MapSchema<K, V> schema, EventLoop loop, String member) {
-            this.schema = schema;
-            this.loop = loop;
-            this.member = member;
-        }
-
-        @Override
-        public Optional<V> get(K key) {
-            return versioned(key).map(Versioned::value);
-        }
-
-        @Override
-        public Optional<Versioned<V>> versioned(K key) {
-            return Optional.ofNullable(entries.get(key));
-        }
-
-        @Override
-        public void forEach(BiConsumer<K, V> each) {
-            entries.forEach((key, entry) -> each.accept(key, entry.value()));
-        }
-
-        @Override
-        public int size() {
-            return entries.size();
-        }
-
-        @Override
-        public CompletionStage<Void> put(K key, V value) {
-            V copy = schema.values().decode(schema.values().encode(value));
-            hlc = Math.max(hlc + 1, loop.now().toEpochMilli() << 16);
-            receive(key, new Versioned<>(copy, new Stamp(hlc, member)));
-            return CompletableFuture.completedFuture(null);
-        }
-
-        /// Merges an entry as if a peer had sent it.
-        public void receive(K key, Versioned<V> incoming) {
-            hlc = Math.max(hlc, incoming.stamp().hlc());
-            Versioned<V> before = entries.get(key);
-            Versioned<V> after = before == null ? incoming : schema.merge(before, incoming);
-            if (after.equals(before)) {
-                return;
-            }
-            entries.put(key, after);
-            Optional<V> was = Optional.ofNullable(before).map(Versioned::value);
-            watchers.forEach(watcher -> watcher.changed(key, was, Optional.of(after.value())));
-        }
-
-        /// Removes expired entries, as the mesh does each minute.
-        void forget() {
-            Instant now = loop.now();
-            for (var entry : List.copyOf(entries.entrySet())) {
-                K key = entry.getKey();
-                V value = entry.getValue().value();
-                if (!schema.expiresAt(key, value).isAfter(now)) {
-                    entries.remove(key);
-                    watchers.forEach(
-                            watcher -> watcher.changed(key, Optional.of(value), Optional.empty()));
-                }
-            }
-        }
-
-        Map<K, Versioned<V>> entries() {
-            return entries;
-        }
-
-        @Override
-        public void watch(Watcher<K, V> watcher) {
-            watchers.add(watcher);
-        }
+    public <K, V> MemoryMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {
+        return new MemoryMap<>(
+                schema,
+                owner,
+                member,
+                value -> schema.values().decode(schema.values().encode(value)));
     }
 }

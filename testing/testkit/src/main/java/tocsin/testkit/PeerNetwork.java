@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MemoryMap;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
-import tocsin.testkit.HomeReplication.HomeMap;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class PeerNetwork {
     private final List<Runnable> watchers = new ArrayList<>();
 
     private static final class Node {
-        private final Map<String, HomeMap<?, ?>> maps = new HashMap<>();
+        private final Map<String, MemoryMap<?, ?>> maps = new HashMap<>();
         private HomeReplication replication;
 
         private Node(String member) {
@@ -56,7 +56,7 @@ public final class PeerNetwork {
     /// Starts a member with its stored entries.
     public Replication start(String member) {
         Node node = node(member);
-        Map<String, HomeMap<?, ?>> disk = Map.copyOf(node.maps);
+        Map<String, MemoryMap<?, ?>> disk = Map.copyOf(node.maps);
         node.maps.clear();
         node.replication = new HomeReplication(member);
         live.add(member);
@@ -64,7 +64,7 @@ public final class PeerNetwork {
         return new Replication() {
             @Override
             public <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {
-                HomeMap<K, V> map = node.replication.open(schema, owner);
+                MemoryMap<K, V> map = node.replication.open(schema, owner);
                 node.maps.put(schema.name(), map);
                 copy(disk.get(schema.name()), map);
                 loop.after(
@@ -116,7 +116,8 @@ public final class PeerNetwork {
 
     /// Removes expired entries on all members.
     public void forget() {
-        live.forEach(member -> List.copyOf(node(member).maps.values()).forEach(HomeMap::forget));
+        live.forEach(member ->
+                List.copyOf(node(member).maps.values()).forEach(MemoryMap::removeExpired));
     }
 
     /// The members that a member sees, itself included.
@@ -156,20 +157,18 @@ public final class PeerNetwork {
     }
 
     @SuppressWarnings("unchecked") // maps of one name have one schema
-    private static void copy(@Nullable HomeMap<?, ?> from, @Nullable HomeMap<?, ?> to) {
+    private static void copy(@Nullable MemoryMap<?, ?> from, @Nullable MemoryMap<?, ?> to) {
         if (from != null && to != null) {
-            var target = (HomeMap<Object, Object>) to;
-            List.copyOf(((HomeMap<Object, Object>) from).entries().entrySet())
-                    .forEach(entry -> target.receive(entry.getKey(), entry.getValue()));
+            ((MemoryMap<Object, Object>) to).receiveAll((MemoryMap<Object, Object>) from);
         }
     }
 
     private final class Shared<K, V> implements ReplicatedMap<K, V> {
-        private final HomeMap<K, V> map;
+        private final MemoryMap<K, V> map;
         private final String member;
         private final String name;
 
-        private Shared(HomeMap<K, V> map, String member, String name) {
+        private Shared(MemoryMap<K, V> map, String member, String name) {
             this.map = map;
             this.member = member;
             this.name = name;
@@ -229,7 +228,7 @@ public final class PeerNetwork {
 
         @SuppressWarnings("unchecked") // maps of one name have one schema
         private void deliver(String peer, K key, Versioned<V> written) {
-            HomeMap<K, V> theirs = (HomeMap<K, V>) node(peer).maps.get(name);
+            MemoryMap<K, V> theirs = (MemoryMap<K, V>) node(peer).maps.get(name);
             if (theirs != null && peers(member).contains(peer)) {
                 theirs.receive(key, written);
             }
