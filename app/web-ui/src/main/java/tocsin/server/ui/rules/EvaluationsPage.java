@@ -31,19 +31,21 @@ import tocsin.server.ui.page.Rendering.Page;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `/rules/ledger`: the recent evaluations of each rule, and any problems with them.
 @Path("/rules/ledger")
 @Scoped(Scoping.CONFINED)
 public final class EvaluationsPage {
     private static final int RULES = 100;
+    private static final List<String> KINDS =
+            Stream.concat(Stream.of("all"), Stream.of(Finding.values()).map(Finding::toString))
+                    .toList();
 
     /// A page with at most this many rules also lists each evaluation.
     private static final int MAX_DETAILED_RULES = 12;
@@ -135,9 +137,10 @@ public final class EvaluationsPage {
 
     private Model model(List<RuleGroupView> all, String show, String search, int page)
             throws InterruptedException {
-        String sought = search.toLowerCase(Locale.ROOT);
-        List<RuleGroupView> named = kept(all, rule -> name(rule).contains(sought), sought);
-        List<RuleGroupView> wanted = kept(named, rule -> is(rule, show), "");
+        var filter = new RuleFilter("rules/ledger", "show", show, search, EvaluationsPage::is);
+        List<RuleGroupView> named =
+                RuleFilter.keep(all, (group, rule) -> contains(group, rule, search));
+        List<RuleGroupView> wanted = filter.ofSelectedKind(named);
         Cut<GroupedRule> cut =
                 Paging.cut(
                         wanted.stream()
@@ -147,7 +150,7 @@ public final class EvaluationsPage {
                                 .toList(),
                         page,
                         RULES,
-                        number -> link(show, search).with("page", "" + number));
+                        filter::page);
         boolean few = cut.items().size() <= MAX_DETAILED_RULES;
         Instant now = clock.get();
         return new Model(
@@ -156,11 +159,11 @@ public final class EvaluationsPage {
                 warnings(),
                 search,
                 show,
-                counters(named, show, search),
+                filter.counters(named, KINDS),
                 grouped(cut.items()).stream().map(group -> group(group, few, now)).toList(),
                 cut.paging(),
                 "rules",
-                count(named, Finding.FAILING + "") + " rules failing");
+                filter.count(named, Finding.FAILING + "") + " rules failing");
     }
 
     private record GroupedRule(RuleGroupView group, RuleView rule) {}
@@ -190,59 +193,15 @@ public final class EvaluationsPage {
         return warnings;
     }
 
-    private static String name(RuleView rule) {
-        return rule.spec().name().toLowerCase(Locale.ROOT);
-    }
-
-    /// Filters the rules of each group. A group whose key contains `sought` keeps all its rules.
-    private static List<RuleGroupView> kept(
-            List<RuleGroupView> groups, Predicate<RuleView> filter, String sought) {
-        return groups.stream()
-                .map(group ->
-                        !sought.isEmpty()
-                                        && group.spec()
-                                                .key()
-                                                .toLowerCase(Locale.ROOT)
-                                                .contains(sought)
-                                ? group
-                                : group.with(group.rules().stream().filter(filter).toList()))
-                .filter(group -> !group.rules().isEmpty())
-                .toList();
+    private static boolean contains(RuleGroupView group, RuleView rule, String search) {
+        return Stream.of(group.spec().key(), rule.spec().name())
+                .anyMatch(text ->
+                        text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)));
     }
 
     private static boolean is(RuleView rule, String show) {
         return show.equals("all")
                 || Finding.of(rule).stream().anyMatch(found -> found.toString().equals(show));
-    }
-
-    private static int count(List<RuleGroupView> groups, String show) {
-        return groups.stream()
-                .mapToInt(group ->
-                        (int) group.rules().stream().filter(rule -> is(rule, show)).count())
-                .sum();
-    }
-
-    private static Link link(String show, String search) {
-        return Link.to("rules/ledger")
-                .with("show", show.equals("all") ? "" : show)
-                .with("search", search);
-    }
-
-    private static List<Counter> counters(
-            List<RuleGroupView> groups, String selected, String search) {
-        var words = new ArrayList<>(List.of("all"));
-        Arrays.stream(Finding.values()).map(Finding::toString).forEach(words::add);
-        return words.stream()
-                .map(word -> {
-                    int count = count(groups, word);
-                    return new Counter(
-                            word,
-                            count,
-                            link(word, search).toString(),
-                            word.equals(selected),
-                            count == 0);
-                })
-                .toList();
     }
 
     private static Group group(RuleGroupView view, boolean detailed, Instant now) {

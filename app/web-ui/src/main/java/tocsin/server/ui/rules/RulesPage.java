@@ -33,12 +33,10 @@ import tocsin.server.ui.page.Rendering.Page;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// `/rules`: rule groups, their rules and active alerts.
@@ -136,22 +134,11 @@ public final class RulesPage {
     }
 
     private Model model(List<RuleGroupView> all, String kind, String search, int page) {
+        var filter = new RuleFilter("rules", "state", kind, search, RulesPage::is);
         List<RuleGroupView> named =
-                all.stream()
-                        .map(group -> only(group, rule -> contains(group, rule, search)))
-                        .filter(group -> !group.rules().isEmpty())
-                        .toList();
-        List<RuleGroupView> wanted =
-                named.stream()
-                        .map(group -> only(group, rule -> is(rule, kind)))
-                        .filter(group -> !group.rules().isEmpty())
-                        .toList();
-        Cut<RuleGroupView> cut =
-                Paging.cut(
-                        wanted,
-                        page,
-                        GROUPS,
-                        number -> link(kind, search).with("page", "" + number));
+                RuleFilter.keep(all, (group, rule) -> contains(group, rule, search));
+        List<RuleGroupView> wanted = filter.ofSelectedKind(named);
+        Cut<RuleGroupView> cut = Paging.cut(wanted, page, GROUPS, filter::page);
         Instant now = clock.get();
         return new Model(
                 all.isEmpty(),
@@ -159,15 +146,11 @@ public final class RulesPage {
                 rules.quarantined().stream().map(RuleStatusService.Quarantined::message).toList(),
                 search,
                 kind,
-                counters(named, kind, search),
+                filter.counters(named, KINDS),
                 cut.items().stream().map(group -> group(group, now)).toList(),
                 cut.paging(),
                 "groups",
-                count(named, "firing") + " alerting rules firing");
-    }
-
-    private static RuleGroupView only(RuleGroupView group, Predicate<RuleView> filter) {
-        return group.with(group.rules().stream().filter(filter).toList());
+                filter.count(named, "firing") + " alerting rules firing");
     }
 
     private static boolean contains(RuleGroupView group, RuleView rule, String search) {
@@ -190,35 +173,6 @@ public final class RulesPage {
             case "firing", "pending", "inactive" -> !recording && rule.state().equals(kind);
             default -> true;
         };
-    }
-
-    private static int count(List<RuleGroupView> groups, String kind) {
-        return groups.stream()
-                .mapToInt(group ->
-                        (int) group.rules().stream().filter(rule -> is(rule, kind)).count())
-                .sum();
-    }
-
-    private static Link link(String kind, String search) {
-        return Link.to("rules")
-                .with("state", kind.equals("all") ? "" : kind)
-                .with("search", search);
-    }
-
-    private static List<Counter> counters(
-            List<RuleGroupView> groups, String selected, String search) {
-        var counters = new ArrayList<Counter>();
-        for (String kind : KINDS) {
-            int count = count(groups, kind);
-            counters.add(
-                    new Counter(
-                            kind,
-                            count,
-                            link(kind, search).toString(),
-                            kind.equals(selected),
-                            count == 0));
-        }
-        return counters;
     }
 
     private Group group(RuleGroupView view, Instant now) {
