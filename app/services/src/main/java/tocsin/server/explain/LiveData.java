@@ -174,11 +174,7 @@ public final class LiveData {
         var all = new ArrayList<>(selector.matchers());
         for (Matcher each : matchers) {
             if (each.type() == MatchType.EQUAL && !each.name().equals(Labels.METRIC_NAME)) {
-                all.add(
-                        Matcher.promql(
-                                MatchType.of("=~"),
-                                each.name(),
-                                each.value().replaceAll("\\p{Punct}", "\\\\$0") + "|"));
+                all.add(equalOrAbsent(each.name(), each.value()));
             }
         }
         return plain(selector.name(), all);
@@ -213,6 +209,14 @@ public final class LiveData {
         return Printer.print(
                 new Expr.VectorSelector(
                         name, matchers, Expr.Modifiers.NONE, Expr.Extension.NONE, 0));
+    }
+
+    /// Matches the series that have this value of a label, or lack the label.
+    public static Matcher equalOrAbsent(String name, String value) {
+        return Matcher.promql(
+                MatchType.MATCHES,
+                name,
+                value.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0") + "|");
     }
 
     /// An expression without its outer parentheses.

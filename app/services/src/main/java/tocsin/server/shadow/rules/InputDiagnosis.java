@@ -2,10 +2,10 @@ package tocsin.server.shadow.rules;
 
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Expr;
 import tocsin.rules.promql.Selectors;
+import tocsin.server.explain.LiveData;
 import tocsin.server.shadow.rules.Cause.Reason;
 
 import java.io.IOException;
@@ -223,12 +223,7 @@ final class InputDiagnosis {
     private String selector(List<Matcher> matchers) {
         var all = new ArrayList<>(matchers);
         if (!rule.expression().matches("(?s).*\\b(label_replace|label_join|count_values)\\b.*")) {
-            result.forEachLabel((name, value) ->
-                    all.add(
-                            Matcher.promql(
-                                    MatchType.MATCHES,
-                                    name,
-                                    value.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0") + "|")));
+            result.forEachLabel((name, value) -> all.add(LiveData.equalOrAbsent(name, value)));
         }
         return all.stream().map(Matcher::toString).collect(Collectors.joining(",", "{", "}"));
     }
