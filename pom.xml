@@ -128,6 +128,7 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>

@@ -26,6 +26,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

@@ -17,10 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A member that has nothing but a history.
-record HistoryOnly(EventStore history) implements ExplainSource {
-    @Override
-    public Instant now() {
-        return Instant.EPOCH;
+public record HistoryOnly(EventStore history, Instant now) implements ExplainSource {
+    HistoryOnly(EventStore history) {
+        this(history, Instant.EPOCH);
     }
 
     @Override

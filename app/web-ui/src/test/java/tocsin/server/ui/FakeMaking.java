@@ -32,7 +32,7 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
         var input =
                 new Input(
                         new MemorySeries(),
-                        new Recording(new EmptyExplainSource().history(), Set.of("Always")),
+                        new Recording(EmptyExplainSource.history(), Set.of("Always")),
                         range.from(),
                         range.to(),
                         range.night(),
