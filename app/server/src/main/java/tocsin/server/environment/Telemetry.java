@@ -180,6 +180,11 @@ public final class Telemetry implements AutoCloseable {
         }
 
         @Override
+        public boolean recordsOnly() {
+            return plain.recordsOnly();
+        }
+
+        @Override
         public String target(Notification notification) {
             return plain.target(notification);
         }

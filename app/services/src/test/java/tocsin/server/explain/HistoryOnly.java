@@ -5,6 +5,7 @@ import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
@@ -16,10 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A member that has nothing but a history.
-record HistoryOnly(EventStore history) implements ExplainSource {
-    @Override
-    public Instant now() {
-        return Instant.EPOCH;
+public record HistoryOnly(EventStore history, Instant now) implements ExplainSource {
+    HistoryOnly(EventStore history) {
+        this(history, Instant.EPOCH);
     }
 
     @Override
@@ -28,7 +28,8 @@ record HistoryOnly(EventStore history) implements ExplainSource {
     }
 
     @Override
-    public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
+    public Optional<Explanation> explain(
+            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
         return Optional.empty();
     }
 
