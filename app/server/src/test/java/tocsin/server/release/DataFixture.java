@@ -6,23 +6,41 @@ import tocsin.server.cli.Cli;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/// A copy of the data that a release wrote; see [DataFixtureGenerator].
+/// A copy of the data that a release wrote.
 ///
 /// @param origin the time to which the generator's timestamps are relative
 /// @param stopped when the release was killed, just after the backup
-record DataFixture(Path data, Instant origin, Instant stopped) {
-    /// What the releases left. Never change or remove one.
+/// @param directory where the release ran; empty for those before 0.3.0
+record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
+    /// What the releases left with [DataFixtureGenerator]. Never change or remove one.
     enum Source {
         DIRECTORY_0_1_0,
         DIRECTORY_0_2_0,
-        BACKUP_0_2_0
+        BACKUP_0_2_0,
+        DIRECTORY_0_3_0,
+        BACKUP_0_3_0
+    }
+
+    /// What they left with [BacklogFixtureGenerator].
+    enum BacklogSource {
+        DIRECTORY_0_3_0,
+        BACKUP_0_3_0
+    }
+
+    static DataFixture extract(BacklogSource source, Path into) throws IOException {
+        return switch (source) {
+            case DIRECTORY_0_3_0 -> unzip("data-0.3.0-backlog.zip", into);
+            case BACKUP_0_3_0 -> restore("0.3.0-backlog", into);
+        };
     }
 
     static DataFixture extract(Source source, Path into) throws IOException {
@@ -30,6 +48,8 @@ record DataFixture(Path data, Instant origin, Instant stopped) {
             case DIRECTORY_0_1_0 -> unzip("data-format-1.zip", into);
             case DIRECTORY_0_2_0 -> unzip("data-0.2.0.zip", into);
             case BACKUP_0_2_0 -> restore("0.2.0", into);
+            case DIRECTORY_0_3_0 -> unzip("data-0.3.0.zip", into);
+            case BACKUP_0_3_0 -> restore("0.3.0", into);
         };
     }
 
@@ -39,11 +59,27 @@ record DataFixture(Path data, Instant origin, Instant stopped) {
                 if (entry.getName().startsWith("data/")) {
                     Path file = into.resolve(entry.getName());
                     Files.createDirectories(file.getParent());
-                    Files.copy(zip, file);
+                    copySparsely(zip, file);
                 }
             }
         }
         return withTimesOf(name, into.resolve("data"));
+    }
+
+    /// Skips blocks of zeros, of which a head chunk file has 32 MiB.
+    private static void copySparsely(InputStream in, Path file) throws IOException {
+        byte[] zeros = new byte[1 << 16];
+        byte[] block = new byte[zeros.length];
+        try (var out = new RandomAccessFile(file.toFile(), "rw")) {
+            for (int length; (length = in.readNBytes(block, 0, block.length)) > 0; ) {
+                if (Arrays.equals(block, 0, length, zeros, 0, length)) {
+                    out.seek(out.getFilePointer() + length);
+                } else {
+                    out.write(block, 0, length);
+                }
+            }
+            out.setLength(out.getFilePointer());
+        }
     }
 
     private static DataFixture restore(String release, Path into) throws IOException {
@@ -67,7 +103,8 @@ record DataFixture(Path data, Instant origin, Instant stopped) {
         return new DataFixture(
                 data,
                 Instant.parse(times.getProperty("origin")),
-                Instant.parse(times.getProperty("stopped")));
+                Instant.parse(times.getProperty("stopped")),
+                Path.of(times.getProperty("directory", "")));
     }
 
     private static InputStream resource(String name) {

@@ -5,7 +5,6 @@ import com.sun.net.httpserver.HttpServer;
 import tocsin.ports.FreePort;
 import tocsin.storage.codec.ProtoOut;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /// Drives a released program over HTTP until it has written every kind of file, then takes a backup
 /// and archives its data directory. Run by `tools/make-data-fixture`; [ReleasedDataTest] and
@@ -179,7 +176,7 @@ final class DataFixtureGenerator {
         Thread.sleep(Duration.ofSeconds(10));
         member.run("backup", "backup.zip", "--samples");
         member.kill();
-        archive();
+        member.archive(origin);
     }
 
     /// Leaves a silence, and a log entry with one firing and one resolved alert.
@@ -407,21 +404,5 @@ final class DataFixtureGenerator {
                 .message(11, new ProtoOut(8).zigzag(1, 0).varint(2, 1))
                 .zigzag(12, 3)
                 .varint(15, millis(second));
-    }
-
-    /// An archive, because a head chunk file is 32 MiB of mostly zeros.
-    private void archive() throws IOException {
-        try (var zip = new ZipOutputStream(Files.newOutputStream(work.resolve("data.zip")));
-                Stream<Path> files = Files.walk(work.resolve("data"))) {
-            zip.putNextEntry(new ZipEntry("fixture.properties"));
-            zip.write(
-                    "origin=%s\nstopped=%s\n"
-                            .formatted(origin, Instant.now())
-                            .getBytes(StandardCharsets.UTF_8));
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                zip.putNextEntry(new ZipEntry(work.relativize(file).toString()));
-                Files.copy(file, zip);
-            }
-        }
     }
 }

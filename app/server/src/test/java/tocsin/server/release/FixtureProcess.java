@@ -9,12 +9,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
-/// A server that [DataFixtureGenerator] starts on loopback, and an HTTP client for it.
+/// A server that a generator of fixtures starts on loopback, and an HTTP client for it.
 final class FixtureProcess {
     private final HttpClient client = HttpClient.newHttpClient();
     private final String address = "127.0.0.1:" + FreePort.find();
@@ -49,7 +55,7 @@ final class FixtureProcess {
     void run(String... arguments) throws Exception {
         var line = new ArrayList<>(List.of(command.getFirst()));
         line.addAll(List.of(arguments));
-        line.add("--alertmanager.url=http://" + address);
+        line.add("--alertmanager.url=" + url());
         if (launch(line).waitFor() != 0) {
             throw new IllegalStateException(line + " failed");
         }
@@ -68,6 +74,48 @@ final class FixtureProcess {
 
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
+    }
+
+    String url() {
+        return "http://" + address;
+    }
+
+    /// Writes `data.zip`. It is an archive because a head chunk file is 32 MiB of mostly zeros.
+    ///
+    /// @param origin the time to which the generator's timestamps are relative
+    void archive(Instant origin) throws IOException {
+        try (var zip = new ZipOutputStream(Files.newOutputStream(directory.resolve("data.zip")));
+                Stream<Path> files = Files.walk(directory.resolve("data"))) {
+            zip.putNextEntry(new ZipEntry("fixture.properties"));
+            zip.write(
+                    "origin=%s\nstopped=%s\ndirectory=%s\n"
+                            .formatted(origin, Instant.now(), directory.toRealPath())
+                            .getBytes(StandardCharsets.UTF_8));
+            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+                zip.putNextEntry(new ZipEntry(directory.relativize(file).toString()));
+                Files.copy(file, zip);
+            }
+        }
+    }
+
+    /// Saves the response to a POST.
+    void download(String path, Path file) throws Exception {
+        var response =
+                client.send(
+                        request(path).POST(HttpRequest.BodyPublishers.noBody()).build(),
+                        HttpResponse.BodyHandlers.ofByteArray());
+        if (response.statusCode() != 200) {
+            throw new IOException(response.toString());
+        }
+        Files.write(file, response.body());
+    }
+
+    /// Posts a document to the configuration API.
+    void upload(String path, String tenant, String yaml) throws Exception {
+        send(
+                request(path)
+                        .header("X-Scope-OrgID", tenant)
+                        .POST(HttpRequest.BodyPublishers.ofString(yaml)));
     }
 
     String get(String path) throws Exception {
@@ -115,7 +163,7 @@ final class FixtureProcess {
 
     static void await(String what, Callable<Boolean> condition) throws Exception {
         IOException last = null;
-        for (int attempt = 0; attempt < 400; attempt++) {
+        for (int attempt = 0; attempt < 2000; attempt++) {
             try {
                 if (condition.call()) {
                     return;
@@ -123,13 +171,13 @@ final class FixtureProcess {
             } catch (IOException e) {
                 last = e;
             }
-            Thread.sleep(500);
+            Thread.sleep(100);
         }
         throw new IllegalStateException("timed out waiting for " + what, last);
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + address + path));
+        return HttpRequest.newBuilder(URI.create(url() + path));
     }
 
     private String send(HttpRequest.Builder request) throws Exception {

@@ -88,6 +88,16 @@ final class ReleasedDataTest {
     private static final Labels FROM_PEER = posted("FromPeer");
     private static final Labels RULE_FIRING = Labels.of("alertname", "RuleFiring");
 
+    /// [ReleasedBacklogTest] and [ReleasedConfigurationTest] have their entries.
+    private static final List<String> MAPS_OF_0_3_0 =
+            List.of(
+                    "configs",
+                    "missed-incidents",
+                    "rule-rewinds",
+                    "rule-timelines",
+                    "rule-versions",
+                    "shadow-rules");
+
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
     private final Set<String> openedMaps = new HashSet<>();
@@ -120,7 +130,14 @@ final class ReleasedDataTest {
         // A member creates a directory for each of its maps, even an empty one.
         assertThat(data.resolve("state").toFile().list())
                 .containsExactlyInAnyOrderElementsOf(
-                        expected(List.copyOf(openedMaps), ReleasedAdditionsTest.MAPS));
+                        Stream.concat(
+                                        expected(
+                                                List.copyOf(openedMaps), ReleasedAdditionsTest.MAPS)
+                                                .stream(),
+                                        source.name().endsWith("0_3_0")
+                                                ? MAPS_OF_0_3_0.stream()
+                                                : Stream.of())
+                                .toList());
     }
 
     @Test

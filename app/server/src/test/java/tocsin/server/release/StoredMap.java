@@ -9,9 +9,13 @@ import tocsin.mesh.Links;
 import tocsin.mesh.LogStores;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshTiming;
+import tocsin.replica.Codec;
 import tocsin.replica.MapSchema;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +39,44 @@ final class StoredMap {
         }
     }
 
-    private record NoPeers(String self, List<Peer> peers) implements Links {
+    /// The encoded values of a map by their keys, which are read as Latin-1.
+    static Map<String, byte[]> bytes(Path data, String map) throws IOException {
+        var entries = new HashMap<String, byte[]>();
+        Mesh.read(
+                data.resolve("state").resolve(map),
+                new Undecoded(map),
+                (key, value) -> entries.put(key, value.getBytes(StandardCharsets.ISO_8859_1)));
+        return entries;
+    }
+
+    private record Undecoded(String name) implements MapSchema<String, String>, Codec<String> {
+        @Override
+        public Codec<String> keys() {
+            return this;
+        }
+
+        @Override
+        public Codec<String> values() {
+            return this;
+        }
+
+        @Override
+        public Instant expiresAt(String key, String value) {
+            return Instant.MAX;
+        }
+
+        @Override
+        public byte[] encode(String value) {
+            return value.getBytes(StandardCharsets.ISO_8859_1);
+        }
+
+        @Override
+        public String decode(byte[] bytes) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    record NoPeers(String self, List<Peer> peers) implements Links {
         @Override
         public void watch(Runnable listener) {}
 
