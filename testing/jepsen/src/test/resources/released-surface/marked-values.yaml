@@ -56,5 +56,34 @@ existingSecrets.web.key: m77046
 prometheusRules.enabled: true
 prometheusRules.allNamespaces: true
 ---
+ruleSelector: {matchLabels: {team: m77047}}
+ruleNamespaceSelector: {matchLabels: {team: m77048}}
+enforcedNamespaceLabel: m77049
+excludedFromEnforcement: [{namespace: m77050}]
+alertmanagerConfigSelector: {matchLabels: {team: m77051}}
+alertmanagerConfigNamespaceSelector: {matchLabels: {team: m77052}}
+alertmanagerConfigMatcherStrategy.type: None
+alertmanagerConfiguration.name: m77053
+alertmanagerConfigNamespaces: [m77054]
+storage.samplesRetentionSize: 77055
+podLabels: {team: m77056}
+priorityClassName: m77057
+runtimeClassName: m77058
+schedulerName: m77059
+terminationGracePeriodSeconds: 77060
+dnsPolicy: m77061
+dnsConfig: {searches: [m77062]}
+hostAliases: [{ip: 192.0.2.1, hostnames: [m77063]}]
+affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 77064}]}}
+topologySpreadConstraints: [{topologyKey: m77065}]
+podSecurityContext: {supplementalGroups: [77066]}
+containerSecurityContext: {runAsGroup: 77067}
+openShift: true
+serviceAccount.name: m77068
+---
+serviceAccount.create: true
+---
+serviceAccount.annotations: {note: m77069}
+---
 # Alone, because the random secret makes every rendering differ.
 cluster.generateSecret: true

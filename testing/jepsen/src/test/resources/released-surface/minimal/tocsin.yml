@@ -22,3 +22,11 @@ silences:
 storages:
   - {name: a, query: {urls: [http://localhost]}, write: {url: http://localhost, queue_config: {}}}
   - {name: b, read: {urls: [http://localhost]}}
+shadow_rules:
+  servers: [{urls: [http://localhost]}]
+  groups: [{group: a}]
+  live: [{group: a}]
+scopes:
+  label: a
+  limits: {}
+  teams: {a: {limits: {}}}

@@ -13,6 +13,7 @@ import java.util.UUID;
 /// Calls every route of a member, in a state that makes optional fields appear.
 final class HttpScenario {
     private static final String OWN = "/api/tocsin/v1";
+    private static final String MIMIR = "/mimir";
 
     private final ObservedMember member;
     private final Instant now = Instant.now();
@@ -44,7 +45,7 @@ final class HttpScenario {
         removals();
     }
 
-    /// The routes that need a peer, shadow mode or a login.
+    /// The routes that need a peer, shadow mode, a login, teams or the configuration API.
     void runOnSecondMember() {
         member.await(OWN + "/cluster", "inStep", "rulesHash");
         member.json(
@@ -56,6 +57,80 @@ final class HttpScenario {
         member.get(OWN + "/shadow");
         member.get("/api/v2/status", "/shadow", "/-/login", "/-/login/callback");
         member.call("POST /-/logout");
+        shadowedRules();
+        teams();
+        storedRules();
+        storedRoutes();
+    }
+
+    private void shadowedRules() {
+        member.await(OWN + "/shadow/rules", "comparedAt", "\"subject\"");
+        member.get("/shadow/rules");
+    }
+
+    private void teams() {
+        member.get("/teams");
+        member.form("POST /scope", "team=all");
+    }
+
+    private void storedRules() {
+        String group = "{name: disks, interval: 1s, rules: [{alert: Full, expr: vector(%d)}]}";
+        String namespace = MIMIR + "/prometheus/config/v1/rules/{namespace}";
+        String named = "?namespace=hosts&group=disks";
+        member.set("namespace", "hosts");
+        member.yaml("POST " + namespace, group.formatted(1));
+        member.yaml("POST " + namespace, group.formatted(2));
+        member.yaml("POST " + namespace + "-invalid", "[]");
+        member.await(MIMIR + "/prometheus/api/v1/alerts", "activeAt");
+        member.await(MIMIR + "/prometheus/api/v1/rules", "activeAt");
+        member.get(
+                MIMIR + "/prometheus/config/v1/rules",
+                MIMIR + "/api/v1/rules",
+                namespace,
+                namespace + "/disks",
+                MIMIR + "/api/v1/status/buildinfo",
+                MIMIR + "/prometheus/api/v1/status/buildinfo",
+                MIMIR + "/prometheus/api/v1/query?query=1",
+                MIMIR + "/alertmanager/api/v1/status/buildinfo",
+                MIMIR + "/alertmanager/api/v2/receivers",
+                OWN + "/config/rules/diff" + named,
+                "/rule-groups",
+                "/rule-groups/edit" + named);
+        member.protobuf(
+                "POST " + MIMIR + "/api/v1/push",
+                RemoteMessages.write(now),
+                "Content-Encoding",
+                "snappy");
+        JsonNode versions = member.call("GET " + OWN + "/config/rules/versions" + named);
+        member.set("version", versions.at("/versions/1/id").asText());
+        member.call("POST " + OWN + "/config/rules/rollback" + named + "&version={version}");
+        member.form(
+                "POST /rule-groups/edit",
+                "do=save&namespace=edited&text=" + encode(group.formatted(3)));
+        member.call("DELETE " + namespace + "/disks");
+        member.set("namespace", "edited");
+        member.call("DELETE " + namespace);
+    }
+
+    private void storedRoutes() {
+        String path = MIMIR + "/api/v1/alerts";
+        for (String receiver : List.of("first", "second")) {
+            member.yaml(
+                    "POST " + path,
+                    """
+                    template_files: {a.tmpl: text}
+                    alertmanager_config: '{route: {receiver: %s}, receivers: [{name: %<s}]}'
+                    """
+                            .formatted(receiver));
+        }
+        member.get(path, OWN + "/config/alertmanager/diff", "/uploaded-config");
+        JsonNode versions = member.call("GET " + OWN + "/config/alertmanager/versions");
+        member.set("version", versions.at("/versions/1/id").asText());
+        JsonNode restored =
+                member.call("POST " + OWN + "/config/alertmanager/rollback?version={version}");
+        member.set("base", restored.path("id").asText());
+        member.form("POST /uploaded-config", "version={version}&base={base}");
+        member.call("DELETE " + path);
     }
 
     private void ingest() {
@@ -65,6 +140,7 @@ final class HttpScenario {
                 "Content-Encoding",
                 "snappy");
         member.protobuf("POST /api/v1/otlp/v1/metrics", new byte[0]);
+        member.json("POST /api/v1/otlp/v1/metrics", "{}");
         JsonNode silence =
                 member.json(
                         "POST /api/v2/silences",
@@ -136,6 +212,7 @@ final class HttpScenario {
                         "status/flags",
                         "status/walreplay",
                         "status/tsdb",
+                        "status/tsdb/blocks",
                         "targets",
                         "targets/metadata",
                         "targets/relabel_steps",
@@ -143,6 +220,7 @@ final class HttpScenario {
                         "scrape_pools/config")) {
             member.get("/api/v1/" + path);
         }
+        member.get("/federate?match[]=load");
         member.await("/api/v1/alertmanagers", "url");
         member.protobuf(
                 "POST /api/v1/read", RemoteMessages.read(now), "Content-Encoding", "snappy");
@@ -298,6 +376,7 @@ final class HttpScenario {
                 "/alerts/completions?label=alertname",
                 "/silences/selection?filter=alertname=Delivered",
                 "/api/docs",
+                "/runbooks",
                 "/assets/tocsin.css",
                 "/metrics",
                 "/-/healthy",

@@ -109,6 +109,7 @@ final class MockServices implements AutoCloseable {
             case "telegram" -> "{\"ok\": true, \"result\": {\"message_id\": 1}}";
             case "wechat" -> "{\"errcode\": 0, \"access_token\": \"token\"}";
             case "rocketchat" -> "{\"success\": true}";
+            case "shadowed" -> shadowedReply(path);
             case "jira" -> jiraReply(path);
             case "issuer" ->
                     withAddresses(
@@ -120,6 +121,19 @@ final class MockServices implements AutoCloseable {
                             """);
             default -> "";
         };
+    }
+
+    /// A Prometheus whose rule has another expression than that of `shadowed-rules.yml`.
+    private static String shadowedReply(String path) {
+        return path.endsWith("/rules")
+                ? """
+                {"status": "success", "data": {"groups": [
+                  {"name": "moving", "file": "shadowed-rules.yml", "interval": 1, "rules": [
+                    {"type": "alerting", "name": "Moving", "query": "other", "duration": 0,
+                     "health": "ok", "alerts": []}]}]}}
+                """
+                : "{\"status\": \"success\", \"data\": {\"resultType\": \"vector\", \"result\":"
+                        + " []}}";
     }
 
     /// The first search of each site finds nothing, and later ones find an open issue.

@@ -107,6 +107,10 @@ final class ObservedMember implements AutoCloseable {
         return call(route, "application/json", body);
     }
 
+    void yaml(String route, String body) {
+        call(route, "application/yaml", body);
+    }
+
     void form(String route, String body) {
         call(route, "application/x-www-form-urlencoded", body);
     }

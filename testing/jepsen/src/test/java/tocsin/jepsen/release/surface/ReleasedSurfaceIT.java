@@ -31,63 +31,11 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES =
-            Map.ofEntries(
-                    Map.entry(
-                            "tocsin.loop.BlockingScheduler",
-                            "lets the simulation run sample replication, which blocks, in virtual"
-                                    + " time"),
-                    Map.entry(
-                            "tocsin.promql.source.ArrivalListener",
-                            "a store reports late samples to the rules through it"),
-                    Map.entry(
-                            "tocsin.reason.Reason",
-                            "the typed reason of an explanation or a rejection"),
-                    Map.entry(
-                            "tocsin.storage.ingest.RejectionListener",
-                            "a receiver reports the samples that it does not store through it"),
-                    Map.entry(
-                            "tocsin.rules.RuleEngine",
-                            "the service behind RuleManager, which keeps the packages free of"
-                                    + " cycles"),
-                    Map.entry("tocsin.rules.RuleEngine$Manual", "part of RuleEngine"),
-                    Map.entry("tocsin.rules.RuleEngine$Scheduled", "part of RuleEngine"),
-                    Map.entry(
-                            "tocsin.rules.RuleGroupView$LateAlert",
-                            "shows that an alert is held or came from a backlog"),
-                    Map.entry("tocsin.rules.RuleGroupView$LateAlert$Effect", "part of LateAlert"),
-                    Map.entry(
-                            "tocsin.rules.InheritedTimer",
-                            "passes another engine's for timer to RuleManager"),
-                    Map.entry(
-                            "tocsin.config.ShadowRules",
-                            "the shadow_rules section of TocsinFile.Read"),
-                    Map.entry(
-                            "tocsin.labels.Scope",
-                            "confines a user, a rule group or routes to teams"),
-                    Map.entry("tocsin.quota.Limit", "names what a team may have only so much of"),
-                    Map.entry(
-                            "tocsin.quota.Quotas",
-                            "gives the store and the pipeline the limits of teams"),
-                    Map.entry("tocsin.quota.Limits", "the limits of one team"),
-                    Map.entry("tocsin.config.Scopes", "the scopes section of TocsinFile.Read"),
-                    Map.entry("tocsin.config.Scopes$Team", "part of Scopes"),
-                    Map.entry(
-                            "tocsin.config.FragmentReader",
-                            "reads the routing of teams beside an AlertmanagerFile.Read"),
-                    Map.entry("tocsin.config.RoutingFragment", "the result of FragmentReader"),
-                    Map.entry("tocsin.config.RoutingFragment$Source", "part of RoutingFragment"),
-                    Map.entry("tocsin.config.web.Grant", "a role with its scope in WebConfig"),
-                    Map.entry("tocsin.config.ShadowRules$Selector", "part of ShadowRules"),
-                    Map.entry("tocsin.config.ShadowRules$Server", "part of ShadowRules"));
+    private static final Map<String, String> NEW_TYPES = Map.of();
 
     /// Released defaults that gave wrong results, each with the entry that must replace it. The
-    /// upgrade guide lists them.
-    private static final Map<String, String> CORRECTED_DEFAULTS =
-            Map.of(
-                    // It lost the requests of senders with parallel queues.
-                    "--storage.samples.out-of-order-window defaults to \"0s\"",
-                    "--storage.samples.out-of-order-window defaults to \"4h\"");
+    /// upgrade guide lists them. Empty this when the release that corrects them is recorded.
+    private static final Map<String, String> CORRECTED_DEFAULTS = Map.of();
 
     @TempDir static Path offline;
     private static Build build;
@@ -226,11 +174,7 @@ class ReleasedSurfaceIT {
 
     private static void assertRemains(String name, Listing observed) throws IOException {
         Path file = LISTINGS.resolve(name);
-        assertThat(
-                        Listing.read(file)
-                                .missingFrom(
-                                        observed,
-                                        RELEASE.isEmpty() ? CORRECTED_DEFAULTS : Map.of()))
+        assertThat(Listing.read(file).missingFrom(observed, CORRECTED_DEFAULTS))
                 .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {

@@ -1,0 +1,1 @@
+groups: [{name: moving, interval: 1s, rules: [{alert: Moving, expr: missing}]}]
