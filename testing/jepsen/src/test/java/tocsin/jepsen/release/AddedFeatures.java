@@ -23,23 +23,39 @@ import java.util.List;
 import java.util.UUID;
 
 /// Uses, during a rolling upgrade of two members, what members share since 0.2.0: samples,
-/// elections of HA replicas, recurring silences, notebooks and the history.
+/// elections of HA replicas, recurring silences, notebooks and the history. Since 0.3.0 they also
+/// share stored rule groups.
 final class AddedFeatures {
     /// The timeout keeps a slow test from causing a failover.
-    static final List<String> FLAGS =
+    private static final List<String> FLAGS =
             List.of("--ha-tracker.replica-label=replica", "--ha-tracker.failover-timeout=1h");
 
     private static final String RECURRING = "/api/tocsin/v1/recurring-silences";
 
-    private final Duration timeout;
+    private static final String STORED = "/mimir/prometheus/config/v1/rules/upgrade";
+    private static final String VERSIONS =
+            "/api/tocsin/v1/config/rules/versions?namespace=upgrade&group=stored";
+    private static final int VERSION_OVERHEAD = 512;
 
-    /// Each is the name of a series, an HA pair, a recurring silence and a notebook.
+    private final Duration timeout;
+    private final boolean storesRules;
+
+    /// Each is the name of a series, an HA pair, a recurring silence, a notebook and a rule.
     private final List<String> names = new ArrayList<>();
 
     private int missedSamples;
 
-    AddedFeatures(Duration timeout) {
+    AddedFeatures(Duration timeout, boolean storesRules) {
         this.timeout = timeout;
+        this.storesRules = storesRules;
+    }
+
+    List<String> flags() {
+        var flags = new ArrayList<>(FLAGS);
+        if (storesRules) {
+            flags.add("--web.enable-config-api");
+        }
+        return flags;
     }
 
     /// Writes to each member, and waits until both have everything.
@@ -53,6 +69,9 @@ final class AddedFeatures {
             elect(name, member, cluster.member(1 - i));
             saveRecurringSilence(member, name);
             saveNotebook(member, name);
+            if (storesRules) {
+                storeRule(member, name);
+            }
             names.add(name);
         }
         for (Member member : cluster.members()) {
@@ -61,6 +80,7 @@ final class AddedFeatures {
                     timeout,
                     () -> {
                         assertState(member);
+                        assertVersions(member);
                         assertThat(series(member, "missed")).hasSize(missedSamples);
                         // Only the sender records this event.
                         assertThat(deliveries(member)).isEqualTo(paged.size());
@@ -82,6 +102,42 @@ final class AddedFeatures {
         assertThat(get(member, RECURRING).findValuesAsText("name"))
                 .containsExactlyInAnyOrderElementsOf(names);
         assertThat(Http.get(member.uri("/notebooks")).required().body()).contains(names);
+        if (storesRules) {
+            // The API refuses until the member has its peer's state, but the metric does not wait.
+            assertThat(
+                            metrics(member).stream()
+                                    .filter(line -> line.startsWith("tocsin_stored_config_bytes"))
+                                    .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
+                                    .sum())
+                    .isEqualTo(
+                            names.stream()
+                                    .mapToInt(name -> group(name).length() + VERSION_OVERHEAD)
+                                    .sum());
+        }
+    }
+
+    private void assertVersions(Member member) {
+        if (storesRules) {
+            assertThat(get(member, VERSIONS).findValuesAsText("text"))
+                    .isEqualTo(names.reversed().stream().map(AddedFeatures::group).toList());
+        }
+    }
+
+    /// Replaces one group, so that both releases write versions of the same document.
+    private void storeRule(Member member, String name) {
+        Waiting.until(
+                member.name() + " accepts a rule group",
+                timeout,
+                () -> Http.post(member.uri(STORED), group(name)).status() == 202);
+        Waiting.until(
+                member.name() + " runs the stored rule " + name,
+                timeout,
+                () -> get(member, "/api/v1/rules").findValuesAsText("name").contains(name));
+    }
+
+    private static String group(String rule) {
+        return "{name: stored, interval: 1h, rules: [{record: %s, expr: vector(1)}]}"
+                .formatted(rule);
     }
 
     /// Once one member has elected a replica, its peer drops the samples of the other.

@@ -64,7 +64,8 @@ final class LibraryConsumerIT {
         assertWorks(install(ROOT, "target/flattened-pom.xml"));
     }
 
-    /// Keeps the project from being adapted to a later API.
+    /// Keeps the project from being adapted to a later API. It needs a build of that release.
+    @Tag("soak")
     @Test
     void worksWithTheReleaseThatItWasWrittenFor() throws Exception {
         assertWorks(install(Releases.build("0.1.0"), "pom.xml"));

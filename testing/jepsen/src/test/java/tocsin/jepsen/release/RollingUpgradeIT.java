@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -32,7 +33,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Upgrades a cluster of each release one member at a time, then rolls one member back.
+/// Upgrades a cluster of a release one member at a time, then rolls one member back.
 @Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 final class RollingUpgradeIT {
@@ -57,23 +58,33 @@ final class RollingUpgradeIT {
     private final Map<String, String> pendingSince = new HashMap<>();
     private Optional<AddedFeatures> added = Optional.empty();
 
+    @Test
+    void keepsStateAndPagesOnceFromTheNewestRelease() throws Exception {
+        upgradeAndRollBack("0.3.0");
+    }
+
+    /// Each release takes a build of its own, which CI has no time for.
+    @Tag("soak")
     @ParameterizedTest(name = "from {0}")
-    @ValueSource(strings = {"0.1.0", "0.2.0"})
-    void keepsStateAndPagesOnceThroughUpgradeAndRollback(String release) throws Exception {
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    void keepsStateAndPagesOnceFromEveryRelease(String release) throws Exception {
+        upgradeAndRollBack(release);
+    }
+
+    private void upgradeAndRollBack(String release) throws Exception {
         if (!release.equals("0.1.0")) {
-            added = Optional.of(new AddedFeatures(TIMEOUT));
+            added = Optional.of(new AddedFeatures(TIMEOUT, !release.equals("0.2.0")));
         }
         Product product =
                 new Product.Upgraded(
-                                new Product.Launched(
-                                        Releases.build(release).resolve("tocsin"), List.of()),
+                                new Product.Launched(Releases.launcher(release, folder), List.of()),
                                 new Product.Tocsin(List.of()))
                         .with(
                                 List.of(
                                         "--rules=" + writeRules(),
                                         "--cluster.peer-timeout=2s",
                                         "--cluster.reconnect-interval=1s"))
-                        .with(added.isPresent() ? AddedFeatures.FLAGS : List.of());
+                        .with(added.map(AddedFeatures::flags).orElse(List.of()));
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
                         Cluster.on(
