@@ -29,6 +29,7 @@ final class Manual {
                         "",
                         "docs",
                         "docs/adr",
+                        "docs/contributing",
                         "docs/guides",
                         "docs/reference",
                         "docs/tutorials",
