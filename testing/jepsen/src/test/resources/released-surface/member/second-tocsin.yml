@@ -1,8 +1,4 @@
-rule_files: [shadowed-rules.yml]
-shadow_rules:
-  servers: [{urls: ["http://RECEIVER/shadowed"]}]
-  groups: [{group: moving}]
-  interval: 1s
+rule_files: [second-rules.yml]
 scopes:
   label: namespace
   limits: {max_series: 1000, max_alerts: 1000}

@@ -1,4 +1,4 @@
-rule_files: [rules.yml, invalid-rules.yml]
+rule_files: [rules.yml, invalid-rules.yml, shadowed-rules.yml]
 evaluation: {interval: 1s, quarantine: true}
 alerting:
   alertmanagers:
@@ -14,3 +14,7 @@ storages:
 silences:
   policy: {max_duration: 1d, comment_pattern: ".+"}
   notices: {expiring_within: 1m}
+shadow_rules:
+  servers: [{urls: ["http://RECEIVER/shadowed"]}]
+  groups: [{group: moving}]
+  interval: 1s

@@ -29,6 +29,7 @@ final class HttpScenario {
         ingest();
         // Before the queries: `labels?limit=1` warns only once the rules have stored more labels.
         rules();
+        shadowedRules();
         queries();
         alerts();
         notifications();
@@ -47,7 +48,7 @@ final class HttpScenario {
 
     /// The routes that need a peer, shadow mode, a login, teams or the configuration API.
     void runOnSecondMember() {
-        member.await(OWN + "/cluster", "inStep", "rulesHash");
+        member.await(OWN + "/cluster", "inStep", "rulesHash", "\"outdatedGroups\":[\"");
         member.json(
                 "POST " + OWN + "/shadow/webhook",
                 """
@@ -57,7 +58,6 @@ final class HttpScenario {
         member.get(OWN + "/shadow");
         member.get("/api/v2/status", "/shadow", "/-/login", "/-/login/callback");
         member.call("POST /-/logout");
-        shadowedRules();
         teams();
         storedRules();
         storedRoutes();
