@@ -360,7 +360,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public PeerWaitPolicy peers() {
-        return store.leases().policy(key, policy().minorityHold());
+        return store.leases().policy(key, state.retry().since(), policy().minorityHold());
     }
 
     @Override

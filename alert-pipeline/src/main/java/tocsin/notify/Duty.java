@@ -120,6 +120,11 @@ public final class Duty implements Peers {
     }
 
     @Override
+    public boolean hasStalled() {
+        return peers.hasStalled();
+    }
+
+    @Override
     public void watch(Runnable listener) {
         peers.watch(listener);
         statuses.watch((_, _, _) -> listener.run());

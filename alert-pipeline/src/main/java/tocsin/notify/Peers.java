@@ -67,6 +67,11 @@ public interface Peers extends ClusterView {
             }
 
             @Override
+            public boolean hasStalled() {
+                return cluster.hasStalled();
+            }
+
+            @Override
             public void watch(Runnable listener) {
                 cluster.watch(listener);
             }

@@ -72,7 +72,9 @@ final class SendLeases {
         return RendezvousHash.rank(peers.telling(), peers.self(), key.group());
     }
 
-    PeerWaitPolicy policy(LogKey key, Duration minorityHold) {
+    /// @param since when the notification became due
+    PeerWaitPolicy policy(LogKey key, Instant since, Duration minorityHold) {
+        int rank = rank(key);
         Optional<PeerWait.LeaseHeld> held =
                 ofLivePeer(key)
                         .filter(lease -> lease.until().isAfter(loop.now()))
@@ -80,11 +82,19 @@ final class SendLeases {
         return new PeerWaitPolicy(
                 timing,
                 peers.isStandby(),
-                peers.isInformed(),
+                peers.isInformed() && !yields(since, rank),
                 peers.isInMajority(),
-                rank(key),
+                rank,
                 held,
                 minorityHold);
+    }
+
+    /// A member that has stalled cannot trust its log or a lease, so it leaves the notification to
+    /// its peers. They may be stalling too, so it does that only until one has had a whole turn.
+    private boolean yields(Instant since, int rank) {
+        return peers.hasStalled()
+                && peers.live().size() > 1
+                && loop.now().isBefore(since.plus(timing.peerTimeout().multipliedBy(rank + 2L)));
     }
 
     /// The keys whose last lease was not followed by a notification log entry.

@@ -1,5 +1,7 @@
 package tocsin.mesh;
 
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,7 @@ final class LogWriter<K> {
     private final EventLoop loop;
     private final RecordLog log;
     private final MeshMetrics metrics;
+    private final GaugeDataPoint unloggedGauge;
     private final Function<K, byte[]> encoded;
 
     /// The next batch and its keys.
@@ -75,6 +78,7 @@ final class LogWriter<K> {
         this.loop = loop;
         this.log = log;
         this.metrics = metrics;
+        this.unloggedGauge = metrics.unlogged.labelValues(map);
         this.encoded = encoded;
     }
 
@@ -203,7 +207,7 @@ final class LogWriter<K> {
             failing = false;
             LOG.atInfo().addKeyValue("map", map).log("Writing to disk has recovered");
         }
-        metrics.unlogged.labelValues(map).set(refused.size());
+        unloggedGauge.set(refused.size());
     }
 
     /// Probes with one record while the disk is failing. Records are retried separately, so an

@@ -1,5 +1,7 @@
 package tocsin.mesh;
 
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private final EventLoop loop;
     private final Shared with;
     private final MeshMetrics metrics;
+    private final GaugeDataPoint lagGauge;
     private final ReplicaStore<K, V> store;
     private final PeerDeltaQueues<K> queues;
     private final AntiEntropy<K, V> antiEntropy;
@@ -59,6 +62,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private boolean closed;
     private final long openedNanos;
     private final Heartbeat pauseDetector;
+    private final StallDetector stalls;
     private boolean informed = true;
 
     /// What the maps of a member share.
@@ -79,8 +83,10 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         this.loop = loop;
         this.openedNanos = loop.monotonicNanos();
         this.pauseDetector = new Heartbeat(loop);
+        this.stalls = new StallDetector(loop, with.timing());
         this.with = with;
         this.metrics = with.metrics();
+        this.lagGauge = metrics.lag.labelValues(schema.name());
         this.store = new ReplicaStore<>(schema, loop, log, with);
         this.queues = new PeerDeltaQueues<>(schema, loop, with);
         this.antiEntropy = new AntiEntropy<>(store, loop, new Speaker());
@@ -411,6 +417,10 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         return informed;
     }
 
+    boolean hasStalled() {
+        return stalls.hasStalled();
+    }
+
     private void tick() {
         if (closed) {
             return;
@@ -421,10 +431,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             queues.resyncAll().forEach(antiEntropy::begin);
         }
         pauseDetector.beat();
+        stalls.beat();
         isInformed();
         store.tick();
         giveUp(loop.monotonicNanos());
-        metrics.lag.labelValues(schema.name()).set(queues.lagSeconds());
+        lagGauge.set(queues.lagSeconds());
         queues.sendAgain();
         queues.pumpAll(store::encoded);
         queues.dueForComparison().forEach(antiEntropy::begin);

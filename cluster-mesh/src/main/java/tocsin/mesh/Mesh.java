@@ -162,6 +162,16 @@ public final class Mesh implements Replication, AutoCloseable {
         return true;
     }
 
+    /// Whether a loop has just stalled. Call it on that loop.
+    boolean hasStalled(EventLoop owner) {
+        for (MapReplica<?, ?> replica : replicas.values()) {
+            if (replica.loop().equals(owner) && replica.hasStalled()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true.
     public void whenInformed(Runnable listener) {
         waiting.add(listener);

@@ -45,6 +45,11 @@ public final class MeshClusterView implements ClusterView {
     }
 
     @Override
+    public boolean hasStalled() {
+        return mesh.hasStalled(loop);
+    }
+
+    @Override
     public void watch(Runnable listener) {
         links.watch(listener);
         mesh.whenInformed(listener);

@@ -1,5 +1,7 @@
 package tocsin.mesh;
 
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ final class ReplicaStore<K, V> {
     private final HybridClock clock;
     private final RecordLog log;
     private final MeshMetrics metrics;
+    private final GaugeDataPoint entriesGauge;
     private final Contents<K, V> contents;
     private final EntryEncoder<K, V> encoder;
     private final ExpiryWatermark horizon;
@@ -65,6 +68,7 @@ final class ReplicaStore<K, V> {
         this.log = log;
         this.compactedNanos = loop.monotonicNanos();
         this.metrics = with.metrics();
+        this.entriesGauge = metrics.entries.labelValues(schema.name());
         this.contents = new Contents<>(schema, Long.MIN_VALUE);
         this.encoder = new EntryEncoder<>(schema);
         this.logWriter = new LogWriter<>(schema.name(), loop, log, metrics, this::toRetry);
@@ -352,7 +356,7 @@ final class ReplicaStore<K, V> {
             logged = contents.size();
             log.compact(snapshot());
         }
-        metrics.entries.labelValues(schema.name()).set(contents.size());
+        entriesGauge.set(contents.size());
     }
 
     private boolean isCompactionDue() {

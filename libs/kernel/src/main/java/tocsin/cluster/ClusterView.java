@@ -20,6 +20,12 @@ public interface ClusterView {
     /// log entry.
     boolean isInformed();
 
+    /// Whether this member has just been unable to run for longer than peers wait for its replies.
+    /// It may then lack what they did meanwhile, although [#isInformed] is true.
+    default boolean hasStalled() {
+        return false;
+    }
+
     /// Adds a listener that is called, on any thread, when [#live] changes or [#isInformed] becomes
     /// true.
     void watch(Runnable listener);

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -138,6 +139,23 @@ final class SimCluster implements AutoCloseable {
 
     void isolate(String name) {
         names.stream().filter(other -> !other.equals(name)).forEach(other -> cut(name, other));
+    }
+
+    /// Lets a member run only for fractions of a second, between pauses of up to four seconds.
+    /// Returns the end of the last pause.
+    Instant starve(String name, Instant from, Instant to, RandomGenerator choice) {
+        Instant next = from;
+        while (next.isBefore(to)) {
+            var pause = Duration.ofMillis(choice.nextLong(100, 4_000));
+            at(
+                    next,
+                    () -> {
+                        Objects.requireNonNull(live.get(name)).loop().pause(pause);
+                        network.unresponsive(name, pause);
+                    });
+            next = next.plus(pause).plusMillis(choice.nextLong(10, 300));
+        }
+        return next;
     }
 
     /// Ends all partitions and packet loss.

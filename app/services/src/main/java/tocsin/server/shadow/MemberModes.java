@@ -183,6 +183,11 @@ public final class MemberModes implements Peers {
     }
 
     @Override
+    public boolean hasStalled() {
+        return cluster.hasStalled();
+    }
+
+    @Override
     public void watch(Runnable listener) {
         cluster.watch(listener);
     }

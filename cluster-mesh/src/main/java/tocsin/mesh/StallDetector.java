@@ -1,0 +1,36 @@
+package tocsin.mesh;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.loop.EventLoop;
+
+/// Detects that a loop did not run for longer than its peers wait for a reply. They may then have
+/// acted without this member, or dropped it and replicated nothing to it, and it cannot know that.
+/// Confined to that loop.
+final class StallDetector {
+    private final EventLoop loop;
+    private final long longestGapNanos;
+    private long beatNanos;
+    private long recoveredNanos;
+
+    StallDetector(EventLoop loop, MeshTiming timing) {
+        this.loop = loop;
+        longestGapNanos = Math.max(timing.confirmWithin().toNanos(), 2 * timing.tick().toNanos());
+        beatNanos = loop.monotonicNanos();
+        recoveredNanos = beatNanos;
+    }
+
+    /// Records that the loop runs. Call this at every tick.
+    void beat() {
+        long now = loop.monotonicNanos();
+        if (now - beatNanos > longestGapNanos) {
+            recoveredNanos = now + ClusterTiming.DEFAULT.syncTimeout().toNanos();
+        }
+        beatNanos = now;
+    }
+
+    /// Whether the last stall is so recent that the peers' state may still be arriving.
+    boolean hasStalled() {
+        long now = loop.monotonicNanos();
+        return now - beatNanos > longestGapNanos || now - recoveredNanos < 0;
+    }
+}

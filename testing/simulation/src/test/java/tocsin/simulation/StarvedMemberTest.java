@@ -1,0 +1,79 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// A member that is starved of CPU runs in short bursts, and its peers drop it now and then.
+final class StarvedMemberTest {
+    private static final int SEEDS = Integer.getInteger("tocsin.starved.seeds", 4);
+    private static final Duration STARVATION = Duration.ofMinutes(4);
+    private static final int ALERTS = 20;
+
+    @Test
+    void oneStarvedMemberRepeatsNoNotification() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            try (var cluster = new PipelineCluster(seed, 3)) {
+                List<Episode> episodes = run(cluster, List.of("b"), new SplittableRandom(seed));
+
+                var pages = new Pages(cluster.receiver.pages());
+                assertThat(pages.copies()).as("seed %d", seed).isEmpty();
+                assertOnTime(pages, episodes, Duration.ofSeconds(30), seed);
+            }
+        }
+    }
+
+    /// Nobody is left to whom a starved member could leave its notifications. The last in the order
+    /// waits for four peer timeouts and one sync timeout, and is paused meanwhile.
+    @Test
+    void membersThatAreAllStarvedStillNotify() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            try (var cluster = new PipelineCluster(seed, 3)) {
+                List<Episode> episodes = run(cluster, cluster.names(), new SplittableRandom(seed));
+
+                assertOnTime(
+                        new Pages(cluster.receiver.pages()),
+                        episodes,
+                        Duration.ofSeconds(80),
+                        seed);
+            }
+        }
+    }
+
+    private static List<Episode> run(
+            PipelineCluster cluster, List<String> starved, RandomGenerator random) {
+        cluster.advance(Duration.ofSeconds(10));
+        Instant from = cluster.time.now();
+        starved.forEach(name -> cluster.members.starve(name, from, from.plus(STARVATION), random));
+        var episodes = new ArrayList<Episode>();
+        for (int i = 0; i < ALERTS; i++) {
+            Episode episode = cluster.begin("Down" + i, "i" + i);
+            episodes.add(episode);
+            cluster.time.after(Duration.ofSeconds(90), () -> cluster.end(episode));
+            cluster.advance(Duration.ofMillis(random.nextLong(8_000)));
+        }
+        cluster.advance(
+                Duration.between(cluster.time.now(), from.plus(STARVATION).plusSeconds(20)));
+        return episodes;
+    }
+
+    private static void assertOnTime(
+            Pages pages, List<Episode> episodes, Duration limit, int seed) {
+        for (Episode episode : episodes) {
+            assertThat(pages.first(episode.begins()))
+                    .as("seed %d: %s%s", seed, episode, pages)
+                    .hasValueSatisfying(page ->
+                            assertThat(page.at())
+                                    .as("seed %d: %s", seed, episode)
+                                    .isBefore(episode.start().plus(limit)));
+            assertThat(pages.lastState(episode)).as("seed %d", seed).contains(episode.ends());
+        }
+    }
+}
