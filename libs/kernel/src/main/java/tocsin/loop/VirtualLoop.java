@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -11,6 +12,10 @@ import java.util.concurrent.TimeUnit;
 /// order of submission. Confined to one thread.
 public final class VirtualLoop implements EventLoop {
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
+
+    /// Tasks that are due now. Most are, and they need no sorting.
+    private final ArrayDeque<Due> ready = new ArrayDeque<>();
+
     private final Instant start;
     private Instant now;
     private long nanos;
@@ -37,7 +42,7 @@ public final class VirtualLoop implements EventLoop {
 
     @Override
     public void execute(Runnable task) {
-        after(Duration.ZERO, task);
+        ready.add(new Due(nanos, order++, task));
     }
 
     @Override
@@ -57,8 +62,7 @@ public final class VirtualLoop implements EventLoop {
     /// runs what is due now.
     public void advanceTo(Instant end) {
         long until = Math.max(nanos, TimeUnit.NANOSECONDS.convert(Duration.between(start, end)));
-        for (Due next = queue.peek(); next != null && next.at <= until; next = queue.peek()) {
-            queue.remove();
+        for (Due next = take(until); next != null; next = take(until)) {
             Runnable task = next.task;
             next.task = null;
             if (task == null) {
@@ -69,6 +73,15 @@ public final class VirtualLoop implements EventLoop {
             }
         }
         moveTo(until);
+    }
+
+    private @Nullable Due take(long until) {
+        Due timer = queue.peek();
+        Due task = ready.peek();
+        if (task != null && (timer == null || task.compareTo(timer) < 0)) {
+            return ready.poll();
+        }
+        return timer != null && timer.at <= until ? queue.poll() : null;
     }
 
     private void moveTo(long time) {

@@ -59,6 +59,7 @@ final class SimMember {
                     return started;
                 });
         cluster.time.settle();
+        environment.threads.checkFailure();
         member = opened.resultNow();
     }
 

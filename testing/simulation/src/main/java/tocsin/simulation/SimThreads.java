@@ -6,12 +6,9 @@ import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
-import java.util.concurrent.locks.LockSupport;
 
 /// Runs the blocking code of one process in virtual time.
 ///
@@ -20,12 +17,11 @@ import java.util.concurrent.locks.LockSupport;
 /// Futures and locks work as they are; a wait for a length of time must use [#await]. A crash drops
 /// the loop's tasks, which ends every thread where it waits.
 ///
-/// The JDK does not offer other schedulers publicly, so this needs the `--add-opens` options of
-/// this module's POM. Run one simulation at a time in a JVM: a lock that two of them shared would
-/// wake a thread from outside its loop.
+/// The JDK does not offer other schedulers publicly, so this needs the JVM options in this module's
+/// POM. A lock that is shared with a thread outside the simulation would end a wait at a real time,
+/// and fails the run. So only one simulation may run at a time in a JVM.
 final class SimThreads implements BlockingScheduler {
     private static final Constructor<?> BUILDER;
-    private static final Method LOCK_OWNER;
 
     static {
         try {
@@ -33,9 +29,7 @@ final class SimThreads implements BlockingScheduler {
                     Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
                             .getDeclaredConstructor(Executor.class);
             BUILDER.setAccessible(true);
-            LOCK_OWNER =
-                    AbstractOwnableSynchronizer.class.getDeclaredMethod("getExclusiveOwnerThread");
-            LOCK_OWNER.setAccessible(true);
+
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this JDK's virtual threads cannot be given a scheduler", e);
         }
@@ -51,18 +45,6 @@ final class SimThreads implements BlockingScheduler {
     /// Call this on the thread that runs the loop.
     SimThreads(EventLoop loop) {
         this.loop = loop;
-    }
-
-    /// Whether a library's own thread holds a lock, or has just released it. Only a fair lock makes
-    /// a thread wait while it is free.
-    private static boolean isForeign(AbstractOwnableSynchronizer lock) {
-        try {
-            return LOCK_OWNER.invoke(lock) instanceof Thread owner
-                    ? !owner.isVirtual()
-                    : lock.getClass().getName().endsWith("ReentrantLock$NonfairSync");
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("reading the owner of a lock failed", e);
-        }
     }
 
     @Override
@@ -103,8 +85,7 @@ final class SimThreads implements BlockingScheduler {
             }
         }
 
-        /// A yield, or a wait for a thread outside the simulation, depends on real time. It must
-        /// not end the turn.
+        /// A yield or a contended monitor depends on real time, so it must not end the turn.
         private void run(Runnable continuation) {
             running = true;
             do {
@@ -115,19 +96,19 @@ final class SimThreads implements BlockingScheduler {
                 }
             } while (resumed);
             running = false;
-            if (failure != null) {
-                throw new IllegalStateException("a simulated thread failed", failure);
-            }
+            checkFailure();
         }
 
         private boolean waitsForTheRealWorld() {
-            return switch (thread.getState()) {
-                case BLOCKED, RUNNABLE -> true;
-                case WAITING ->
-                        LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
-                                && isForeign(lock);
-                default -> false;
-            };
+            Thread.State state = thread.getState();
+            return state == Thread.State.BLOCKED || state == Thread.State.RUNNABLE;
+        }
+    }
+
+    /// Throws if a thread has failed.
+    void checkFailure() {
+        if (failure != null) {
+            throw new IllegalStateException("a simulated thread failed", failure);
         }
     }
 

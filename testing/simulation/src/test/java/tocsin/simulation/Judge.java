@@ -17,11 +17,12 @@ import java.util.Optional;
 /// Compares what receivers got with the incidents of the plain fold. It knows only the route
 /// timers, the inhibition and the [Disturbance]s, and nothing of a member's state.
 final class Judge {
-    /// The default of `late_data_tolerance`, by which a resolution may be late.
-    static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     /// From an evaluation's time until its result has reached every pipeline and a receiver.
     private static final Duration SLACK = Duration.ofSeconds(10);
+
+    /// A member's clock may be this far ahead of the receiver's.
+    private static final Duration MAX_SKEW = Duration.ofSeconds(2);
 
     /// The longest interval of a rule group.
     private static final Duration EVALUATION_INTERVAL = Duration.ofSeconds(30);
@@ -82,16 +83,20 @@ final class Judge {
     private final List<Incident> incidents;
     private final List<Disturbance> disturbances;
     private final List<Received> received;
+    private final Duration tolerance;
     private final Instant end;
     private final List<Page> pages = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
 
+    /// @param tolerance by how much a resolution may be late
     /// @param end when the senders stopped; what arrived later is not judged
     Judge(
             List<Incident> incidents,
             List<Disturbance> disturbances,
             List<Received> received,
+            Duration tolerance,
             Instant end) {
+        this.tolerance = tolerance;
         this.incidents =
                 incidents.stream()
                         .sorted(
@@ -190,18 +195,13 @@ final class Judge {
                 ofAlert.stream().filter(page -> page.asStated().overlaps(incident)).toList();
         for (Page page : own) {
             if (page.last().end().isPresent()
-                    && page.closed().plus(skewOfClocks()).isBefore(incident.end())) {
+                    && page.closed().plus(MAX_SKEW).isBefore(incident.end())) {
                 report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
             }
         }
         if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
-    }
-
-    /// Members' clocks may be ahead of the receiver's.
-    private static Duration skewOfClocks() {
-        return Duration.ofSeconds(2);
     }
 
     /// The start of the first part of an incident that is not inhibited, and is too long to fall
@@ -270,7 +270,8 @@ final class Judge {
                 quiet = Collections.min(List.of(each.end(), end));
             }
         }
-        if (page.closed().isAfter(dueBy(quiet, delay))) {
+        if (page.closed().isAfter(dueBy(quiet, delay))
+                && !mayBeInhibited(alert, quiet, dueBy(quiet, delay))) {
             report(
                     Kind.LATE_RESOLUTION,
                     "%s was due by %s in %s",
@@ -280,8 +281,14 @@ final class Judge {
         }
     }
 
+    /// As in Alertmanager, the resolution of an inhibited alert is not sent.
+    private boolean mayBeInhibited(Labels alert, Instant from, Instant to) {
+        return sourcesOf(alert).stream()
+                .anyMatch(source -> source.start().isBefore(to) && source.end().isAfter(from));
+    }
+
     private Instant dueBy(Instant incidentEnd, Duration delay) {
-        return deadline(incidentEnd.plus(TOLERANCE).plus(EVALUATION_INTERVAL), delay);
+        return deadline(incidentEnd.plus(tolerance).plus(EVALUATION_INTERVAL), delay);
     }
 
     /// Whether a member may have lacked samples at some time in a period. Its pages may be extra.

@@ -66,7 +66,19 @@ final class MemberScenario {
             """
                     .formatted(INHIBITING, INHIBITED);
 
-    private static final String SETTINGS = "scopes: {label: tenant}";
+    /// Whether alerts are held while their input may be lagging.
+    enum Holds {
+        ON(Duration.ofMinutes(5), "{}"),
+        OFF(Duration.ZERO, "{late_data_tolerance: 0s}");
+
+        private final Duration tolerance;
+        private final String settings;
+
+        Holds(Duration tolerance, String evaluation) {
+            this.tolerance = tolerance;
+            settings = "{scopes: {label: tenant}, evaluation: " + evaluation + "}";
+        }
+    }
 
     /// What goes wrong in a run.
     enum Faults {
@@ -119,15 +131,15 @@ final class MemberScenario {
         cluster.setup.notifiers = this::notifiers;
     }
 
-    static Verdict run(long seed, Faults faults) {
+    static Verdict run(long seed, Faults faults, Holds holds) {
         var scenario = new MemberScenario(seed);
         try (var _ = scenario.cluster) {
-            return scenario.run(faults);
+            return scenario.run(faults, holds);
         }
     }
 
-    private Verdict run(Faults faults) {
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, "groups: []");
+    private Verdict run(Faults faults, Holds holds) {
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, holds.settings, "groups: []");
         cluster.startAll();
         for (List<Workload.Scrape> site : workload.scrapes()) {
             var sender = new SimSender(cluster, random.split());
@@ -143,7 +155,8 @@ final class MemberScenario {
         cluster.time.advance(BOOT.plus(WARM_UP));
 
         Instant loaded = cluster.time.now();
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, workload.rules());
+        cluster.setup.configuration =
+                SimSetup.configuration(ROUTES, holds.settings, workload.rules());
         cluster.live().values().forEach(SimMember::reload);
         cluster.time.advance(Duration.between(loaded, end.plus(AFTERWARDS)));
 
@@ -156,10 +169,11 @@ final class MemberScenario {
                         Stream.concat(workload.samples().stream(), team.samples().stream())
                                 .toList(),
                         loaded,
-                        end.plus(Judge.TOLERANCE));
+                        end.plus(CALM));
         List<Judge.Violation> violations =
                 new ArrayList<>(
-                        new Judge(oracle.incidents, disturbances, received, end).violations());
+                        new Judge(oracle.incidents, disturbances, received, holds.tolerance, end)
+                                .violations());
         cluster.live()
                 .forEach((name, member) ->
                         oracle.differences(results(member), end).stream()
@@ -293,18 +307,8 @@ final class MemberScenario {
     private void starve() {
         String name = anyone();
         Instant from = within(200, 1_000);
-        Instant next = from;
-        for (Instant to = from.plusSeconds(random.nextInt(60, 400)); next.isBefore(to); ) {
-            var pause = Duration.ofMillis(random.nextLong(100, 4_000));
-            at(
-                    next,
-                    () -> {
-                        cluster.live().get(name).loop().pause(pause);
-                        cluster.network.unresponsive(name, pause);
-                    });
-            next = next.plus(pause).plusMillis(random.nextLong(10, 300));
-        }
-        disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, next));
+        Instant to = cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
+        disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, to));
     }
 
     private String anyone() {
