@@ -21,7 +21,7 @@ import java.util.Map;
 final class AwsCaBundleTest {
     @Test
     void theBundleOfTheEnvironmentIsTrusted(@TempDir Path folder) throws Exception {
-        var certificate = TestCertificate.named(folder, "localhost");
+        var certificate = TestCertificate.named("localhost");
         certificate.write(folder, "ca");
         var server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(certificate.server()));

@@ -13,11 +13,11 @@ import io.netty.handler.ssl.SslHandler;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
 import tocsin.ports.FreePort;
+import tocsin.testkit.SelfSignedKey;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,12 +27,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +46,6 @@ import javax.net.ssl.SSLEngine;
 final class WireTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    @TempDir private Path folder;
     private final List<Wire> open = new ArrayList<>();
     private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
 
@@ -245,7 +238,7 @@ final class WireTest {
 
     @Test
     void aMemberCertificateIsValidOnlyForItsName() throws Exception {
-        Material ofAlice = material("alice", "san=dns:localhost,uri:tocsin:member:alice");
+        Material ofAlice = material("alice", "dns:localhost", "uri:tocsin:member:alice");
         Material trusting = trusting(ofAlice);
         String b = member("b", "x", new Certificates(() -> trusting(ofAlice)));
         assertThat(failure(wire("alice", "x", new Certificates(() -> trusting)), b, "echo"))
@@ -260,7 +253,7 @@ final class WireTest {
     /// Includes messages sent together with the end of the handshake.
     @Test
     void aCertificateWithoutAnAllowedSanIsRejected() throws Exception {
-        Material printer = material("printer", "san=dns:printer.example");
+        Material printer = material("printer", "dns:printer.example");
         String b = member("b", "x", new Certificates(() -> trusting(printer)));
         assertThat(failure(wire("c", "x", new Certificates(() -> trusting(printer))), b, "echo"))
                 .isNotNull();
@@ -280,12 +273,13 @@ final class WireTest {
                 true);
     }
 
-    private Material material(String name) throws Exception {
-        return material(name, "san=dns:localhost");
+    private static Material material(String name) {
+        return material(name, "dns:localhost");
     }
 
-    private Material material(String name, String extension) throws Exception {
-        Identity identity = identity(name, extension);
+    private static Material material(String name, String... alternativeNames) {
+        var generated = SelfSignedKey.generate(name, alternativeNames);
+        var identity = new Identity(List.of(generated.certificate()), generated.key());
         return new Material(
                 identity,
                 Optional.of(identity),
@@ -296,44 +290,6 @@ final class WireTest {
                 Set.of("localhost"),
                 Optional.of("localhost"),
                 false);
-    }
-
-    private Identity identity(String name, String extension)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        Path store = folder.resolve(name);
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        Process made =
-                new ProcessBuilder(
-                                List.of(
-                                        keytool,
-                                        "-J-XX:TieredStopAtLevel=1",
-                                        "-J-XX:+UseSerialGC",
-                                        "-genkeypair",
-                                        "-alias",
-                                        "m",
-                                        "-keyalg",
-                                        "EC",
-                                        "-dname",
-                                        "CN=" + name,
-                                        "-ext",
-                                        extension,
-                                        "-storetype",
-                                        "PKCS12",
-                                        "-storepass",
-                                        "changeit",
-                                        "-keystore",
-                                        store.toString()))
-                        .redirectErrorStream(true)
-                        .start();
-        made.getInputStream().readAllBytes();
-        assertThat(made.waitFor()).isZero();
-        KeyStore keys = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(store)) {
-            keys.load(in, "changeit".toCharArray());
-        }
-        return new Identity(
-                List.of((X509Certificate) keys.getCertificate("m")),
-                (PrivateKey) keys.getKey("m", "changeit".toCharArray()));
     }
 
     private static String ask(Wire from, String to, String subject, String text)

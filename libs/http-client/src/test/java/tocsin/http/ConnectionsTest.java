@@ -45,7 +45,7 @@ final class ConnectionsTest {
 
     @BeforeAll
     static void createCertificate() throws Exception {
-        var certificate = TestCertificate.named(folder, "localhost");
+        var certificate = TestCertificate.named("localhost");
         certificate.write(folder, "ca");
         tls = certificate.server();
     }

@@ -3,7 +3,6 @@ package tocsin.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.http.internal.LegacyTls;
 
@@ -21,15 +20,14 @@ import javax.net.ssl.SSLEngine;
 /// Runs in a process of its own, because Java reads the settings only once.
 final class LegacyTlsTest {
     @Test
-    void tls10IsUsedOnlyWhereItIsConfigured(@TempDir Path folder) throws Exception {
+    void tls10IsUsedOnlyWhereItIsConfigured() throws Exception {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                LegacyTlsTest.class.getName(),
-                                folder.toString())
+                                LegacyTlsTest.class.getName())
                         .redirectErrorStream(true)
                         .start();
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
@@ -38,7 +36,7 @@ final class LegacyTlsTest {
 
     public static void main(String[] arguments) throws Exception {
         LegacyTls.allowOnRequest();
-        SSLContext context = TestCertificate.named(Path.of(arguments[0]), "localhost").server();
+        SSLContext context = TestCertificate.named("localhost").server();
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         System.out.println("servers: " + List.of(engine.getEnabledProtocols()));

@@ -26,7 +26,7 @@ class PemTest {
 
     @Test
     void aClientReadsABundleAsLargeAsASystemTrustStore(@TempDir Path folder) throws Exception {
-        TestCertificate.named(folder, "ca").write(folder, "ca");
+        TestCertificate.named("ca").write(folder, "ca");
         Path bundle = folder.resolve("ca.crt");
         String invalid =
                 "# Autorité\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
@@ -57,7 +57,7 @@ class PemTest {
 
     @Test
     void aFileMayHoldACertificateAndItsKey(@TempDir Path folder) throws Exception {
-        TestCertificate own = TestCertificate.named(folder, "tocsin");
+        TestCertificate own = TestCertificate.named("tocsin");
         own.write(folder, "tocsin");
         String both =
                 "both of them\n"

@@ -1,7 +1,8 @@
 package tocsin.http;
 
+import tocsin.testkit.SelfSignedKey;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,50 +11,17 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.List;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// A self-signed certificate and its key, generated with keytool.
+/// A self-signed certificate and its key, for a name and two addresses.
 public record TestCertificate(X509Certificate certificate, PrivateKey key) {
-    private static final String WORD = "changeit";
-
-    public static TestCertificate named(Path folder, String name) throws IOException {
-        Path store = folder.resolve(name + ".p12");
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        Process made =
-                new ProcessBuilder(
-                                List.of(
-                                        keytool,
-                                        "-genkeypair",
-                                        "-alias",
-                                        "m",
-                                        "-keyalg",
-                                        "EC",
-                                        "-dname",
-                                        "CN=" + name,
-                                        "-ext",
-                                        "san=dns:" + name + ",ip:127.0.0.1,ip:2001:db8::1",
-                                        "-storetype",
-                                        "PKCS12",
-                                        "-storepass",
-                                        WORD,
-                                        "-keystore",
-                                        store.toString()))
-                        .redirectErrorStream(true)
-                        .start();
-        made.getInputStream().readAllBytes();
-        try (InputStream in = Files.newInputStream(store)) {
-            KeyStore keys = KeyStore.getInstance("PKCS12");
-            keys.load(in, WORD.toCharArray());
-            return new TestCertificate(
-                    (X509Certificate) keys.getCertificate("m"),
-                    (PrivateKey) keys.getKey("m", WORD.toCharArray()));
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
+    public static TestCertificate named(String name) {
+        var generated =
+                SelfSignedKey.generate(name, "dns:" + name, "ip:127.0.0.1", "ip:2001:db8::1");
+        return new TestCertificate(generated.certificate(), generated.key());
     }
 
     /// Writes `NAME.crt` and `NAME.key`.

@@ -279,7 +279,7 @@ class ApiServerTest {
 
     @Test
     void verifiesTheServerAsTheTlsConfigurationSays() throws Exception {
-        var certificate = TestCertificate.named(directory, "*.example.org");
+        var certificate = TestCertificate.named("*.example.org");
         certificate.write(directory, "server");
         var secure =
                 HttpsServer.create(

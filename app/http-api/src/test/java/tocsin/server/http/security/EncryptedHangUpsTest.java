@@ -57,7 +57,6 @@ class EncryptedHangUpsTest {
     /// Would print a stack trace for each of the hundreds of aborted requests.
     private static final Logger JERSEY_LOG = Logger.getLogger("org.glassfish.jersey.server");
 
-    @TempDir private static java.nio.file.Path keys;
     private static TestCertificate certificate;
 
     @TempDir private java.nio.file.Path folder;
@@ -95,7 +94,7 @@ class EncryptedHangUpsTest {
 
     @BeforeAll
     static void key() throws Exception {
-        certificate = TestCertificate.named(keys, "server");
+        certificate = TestCertificate.named("server");
     }
 
     @BeforeAll

@@ -91,10 +91,10 @@ class SenderOverTlsTest {
     }
 
     @BeforeAll
-    static void createCertificates(@TempDir Path keys) throws Exception {
-        host = TestCertificate.named(keys, "host");
-        old = TestCertificate.named(keys, "old");
-        replaced = TestCertificate.named(keys, "replaced");
+    static void createCertificates() throws Exception {
+        host = TestCertificate.named("host");
+        old = TestCertificate.named("old");
+        replaced = TestCertificate.named("replaced");
     }
 
     @BeforeEach

@@ -53,7 +53,6 @@ class WebSecurityTest {
     private static final String HASH = hash("wonder");
     private static final String OTHER_HASH = hash("tea");
 
-    @TempDir private static Path keys;
     private static TestCertificate first;
     private static TestCertificate second;
 
@@ -64,8 +63,8 @@ class WebSecurityTest {
 
     @BeforeAll
     static void keys() throws Exception {
-        first = TestCertificate.named(keys, "first");
-        second = TestCertificate.named(keys, "second");
+        first = TestCertificate.named("first");
+        second = TestCertificate.named("second");
     }
 
     @BeforeEach
