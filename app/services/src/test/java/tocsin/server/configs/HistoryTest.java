@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.replica.Codec;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,8 @@ class HistoryTest {
 
     /// Some of 40 versions, which differ in size and may have been written again.
     private static History random(Random random) {
-        History history = new History(List.of(), random.nextInt(4) == 0 ? random.nextInt(30) : 0);
+        History empty = new History(List.of(), random.nextInt(4) == 0 ? random.nextInt(30) : 0);
+        var changes = new ArrayList<Change>();
         for (int i = random.nextInt(30); i > 0; i--) {
             int id = random.nextInt(40);
             Optional<Content> content =
@@ -26,17 +28,16 @@ class HistoryTest {
                             : id % 3 == 0
                                     ? Optional.empty()
                                     : Optional.of(new Content("ü" + id, Map.of("t", "")));
-            var change =
+            changes.add(
                     new Change(
                             "v" + id,
                             id / 2 + 10L * random.nextInt(2),
                             "",
                             "ann",
                             Instant.ofEpochMilli(id),
-                            content);
-            history = history.merge(new History(List.of(change), 0));
+                            content));
         }
-        return history;
+        return empty.merge(new History(changes, 0));
     }
 
     @Test
