@@ -3,35 +3,46 @@ package tocsin.jepsen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+import tocsin.jepsen.fault.Fault;
 import tocsin.jepsen.process.Namespaces;
 import tocsin.jepsen.process.Product;
-import tocsin.jepsen.process.Site;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
-/// Plain processes in network namespaces.
+/// Plain processes in network namespaces, under short, fixed fault schedules.
 @Tag("namespaces")
-final class NamespacesIT extends FaultsContract {
-    @Override
-    protected Place place(int hosts) {
-        assertThat(Namespaces.impossible()).as("missing prerequisite").isEmpty();
-        var net = new Namespaces(hosts);
-        return new Place() {
-            @Override
-            public Site site() {
-                return net.site();
-            }
-
-            @Override
-            public void close() {
-                net.close();
-            }
-        };
+@Isolated(FaultRun.ALONE)
+final class NamespacesIT {
+    /// The schedule has all four faults, some in pairs.
+    @Test
+    void partitionsKillsAndPausesLoseNothing(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
+        run(folder, Fault.KILL, Fault.ISOLATE, Fault.PAUSE, Fault.HALVES);
     }
 
-    @Override
-    protected Product product() {
-        return new Product.Tocsin(List.of());
+    /// The schedule has all three faults, some in pairs.
+    @Test
+    void changesLatePacketsAndALostStorageLoseNothing(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
+        run(folder, Fault.DELAY, Fault.STORAGE_DOWN, Fault.ROLLING_CHANGE);
+    }
+
+    private static void run(Path folder, Fault... faults) {
+        assertThat(Namespaces.impossible()).as("missing prerequisite").isEmpty();
+        try (var network = new Namespaces(3)) {
+            new FaultRun(
+                            new Product.Tocsin(List.of()),
+                            Duration.ofSeconds(45),
+                            List.of(faults),
+                            true)
+                    .assertValid(network.site(), folder);
+        }
     }
 }

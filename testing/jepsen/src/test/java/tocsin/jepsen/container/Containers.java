@@ -11,7 +11,6 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.utility.DockerImageName;
 
-import tocsin.jepsen.FaultsContract;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.Running;
@@ -30,7 +29,7 @@ import java.util.Optional;
 /// Hosts that resemble pods: a sandbox container holds a fixed address, and the member's container
 /// joins its network, so the address survives restarts. Network faults are injected from outside,
 /// so the image needs no tools for them.
-final class Containers implements FaultsContract.Place {
+final class Containers implements AutoCloseable {
     static final long MEMORY = 640L << 20;
 
     private final String image;
@@ -78,8 +77,7 @@ final class Containers implements FaultsContract.Place {
                         });
     }
 
-    @Override
-    public Site site() {
+    Site site() {
         List<Host> hosts =
                 sandboxes.stream()
                         .map(sandbox -> {
