@@ -12,6 +12,7 @@ import tocsin.cluster.PeerChannel;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,9 +37,9 @@ final class HistoryReplicationTest {
 
     private record Member(DiskHistory history, HistoryReplication replication) {
         List<String> details(EventQuery query) throws InterruptedException {
-            while (!history.flush() || !replication.catchUp(Duration.ofMinutes(1)).isEmpty()) {
-                Thread.sleep(10);
-            }
+            Await.until(
+                    "the member has caught up",
+                    () -> history.flush() && replication.catchUp(Duration.ofMinutes(1)).isEmpty());
             return history.store().oldest(query).map(each -> each.event().detail()).toList();
         }
     }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.loop.VirtualLoop;
+import tocsin.testkit.Await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +41,8 @@ final class CompactionTest {
             assertThat(log.canCompact()).as("no compaction has begun").isTrue();
             loop.advanceTo(loop.now().plus(Duration.ofMinutes(1)));
             store.tick();
-            while (!log.canCompact()) {
-                assertThat(log.trouble()).isEmpty();
-                Thread.sleep(5);
-            }
+            Await.until("the compaction ends", () -> log.trouble().isPresent() || log.canCompact());
+            assertThat(log.trouble()).isEmpty();
         }
         try (var disk = new DiskThread("disk")) {
             var records = new ArrayList<byte[]>();

@@ -2,6 +2,8 @@ package tocsin.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +16,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -87,9 +90,7 @@ class ClusterDemoTest {
                 .body();
     }
 
-    private static void await(Callable<String> text, String expected) throws Exception {
-        while (!text.call().contains(expected)) {
-            Thread.sleep(200);
-        }
+    private static void await(Callable<String> text, String expected) {
+        eventually(Duration.ofMinutes(3), () -> assertThat(text.call()).contains(expected));
     }
 }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.mesh.wire.Trust;
 import tocsin.ports.FreePort;
+import tocsin.testkit.Await;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -124,11 +125,7 @@ final class AtomixLinksTest {
         return IntStream.range(0, count).mapToObj(_ -> FreePort.find()).toList();
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("within 30 s").isLessThan(deadline);
-            Thread.sleep(20);
-        }
+    private static void await(BooleanSupplier condition) {
+        Await.until("the links see their peers", Duration.ofSeconds(30), condition::getAsBoolean);
     }
 }

@@ -1,8 +1,7 @@
 package tocsin.storage.remote;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import tocsin.ports.FreePort;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -73,21 +72,16 @@ final class Peer implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                         .start();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!isReady()) {
-            assertThat(process.isAlive()).as("%s", Files.readString(log)).isTrue();
-            assertThat(System.nanoTime()).as("%s is late", command).isLessThan(deadline);
-            Thread.sleep(50);
-        }
+        Await.until(
+                command + " is ready",
+                TIMEOUT,
+                () -> {
+                    if (!process.isAlive()) {
+                        throw new IllegalStateException(Files.readString(log));
+                    }
+                    return get(ready).statusCode() == 200;
+                });
         return this;
-    }
-
-    private boolean isReady() throws InterruptedException {
-        try {
-            return get(ready).statusCode() == 200;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /// Restarts it gracefully.

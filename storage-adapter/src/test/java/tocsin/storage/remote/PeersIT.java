@@ -29,6 +29,7 @@ import tocsin.storage.local.StoreSettings;
 import tocsin.storage.read.RemoteReadServer;
 import tocsin.storage.read.RemoteReadSource;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -162,12 +163,13 @@ class PeersIT {
     void victoriaMetricsStoresAndReturnsResults() throws Exception {
         try (var peer = Peer.victoriaMetrics(folder)) {
             write(peer.at("/api/v1/write"));
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (expressions(peer.at("")).compile("m").evaluate(NOW).size() < 4) {
-                assertThat(System.nanoTime()).isLessThan(deadline);
-                var _ = peer.get("/internal/force_flush");
-                Thread.sleep(50);
-            }
+            Await.until(
+                    "all series can be read",
+                    TIMEOUT,
+                    () -> {
+                        var _ = peer.get("/internal/force_flush");
+                        return expressions(peer.at("")).compile("m").evaluate(NOW).size() >= 4;
+                    });
             askedFor(peer);
         }
     }

@@ -14,6 +14,7 @@ import tocsin.storage.block.BlockFolders;
 import tocsin.storage.local.Contents;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,23 +134,8 @@ final class ReplicaCluster implements AutoCloseable {
         }
     }
 
-    interface Assertion {
-        void check() throws Exception;
-    }
-
-    static void eventually(Assertion assertion) throws Exception {
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (true) {
-            try {
-                assertion.check();
-                return;
-            } catch (AssertionError e) {
-                if (System.nanoTime() > deadline) {
-                    throw e;
-                }
-                Thread.sleep(10);
-            }
-        }
+    static void eventually(Await.Assertions assertions) {
+        Await.eventually(Duration.ofSeconds(30), assertions);
     }
 
     @Override

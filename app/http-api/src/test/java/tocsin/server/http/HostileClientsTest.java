@@ -2,6 +2,8 @@ package tocsin.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 
@@ -26,7 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /// Oversized and stalled requests do not affect other clients.
 class HostileClientsTest {
@@ -110,7 +111,7 @@ class HostileClientsTest {
                         """;
                 socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             }
-            await(() -> unread(metrics) == 8);
+            eventually(() -> assertThat(unread(metrics)).isEqualTo(8));
             assertThat(post(server, "/api/v2/alerts", "application/json", 2)).isEqualTo("200 2");
             for (Socket each : stalled) {
                 each.close();
@@ -145,24 +146,17 @@ class HostileClientsTest {
                 stalled.add(socket);
                 socket.getOutputStream().write(half.getBytes(StandardCharsets.US_ASCII));
             }
-            await(() -> unread(metrics) == 160 * 50_000);
+            eventually(() -> assertThat(unread(metrics)).isEqualTo(160 * 50_000));
             assertThat(post(server, "/api/v2/alerts", "application/json", 100_000))
                     .isEqualTo("200 100000");
             for (Socket each : stalled) {
                 each.close();
             }
-            await(() -> unread(metrics) == 0);
+            eventually(() -> assertThat(unread(metrics)).isEqualTo(0));
         } finally {
             for (Socket each : stalled) {
                 each.close();
             }
         }
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        for (int i = 0; i < 3_000 && !condition.getAsBoolean(); i++) {
-            Thread.sleep(10);
-        }
-        assertThat(condition.getAsBoolean()).isTrue();
     }
 }

@@ -2,6 +2,8 @@ package tocsin.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 
@@ -80,10 +82,8 @@ class SlowClientLimiterTest {
         return socket;
     }
 
-    private void awaitWaiting(int count) throws InterruptedException {
-        while (waiting() != count) {
-            Thread.sleep(1);
-        }
+    private void awaitWaiting(int count) {
+        eventually(() -> assertThat(waiting()).isEqualTo(count));
     }
 
     private double waiting() {

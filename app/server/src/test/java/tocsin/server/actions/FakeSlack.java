@@ -2,6 +2,8 @@ package tocsin.server.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpServer;
 
-import tocsin.server.migration.Endpoint;
+import tocsin.server.fixture.Endpoint;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -66,7 +68,7 @@ final class FakeSlack implements AutoCloseable {
 
     /// Waits for a request that contains a text.
     JsonNode await(String path, String text) throws Throwable {
-        Endpoint.eventually(() -> assertThat(received(path).toString()).contains(text));
+        eventually(() -> assertThat(received(path).toString()).contains(text));
         return received(path).stream()
                 .filter(each -> each.toString().contains(text))
                 .findFirst()

@@ -7,7 +7,7 @@ import static tocsin.server.configapi.Client.GROUPS;
 import static tocsin.server.configapi.Client.expect;
 import static tocsin.server.configapi.Client.parse;
 import static tocsin.server.configapi.Client.path;
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

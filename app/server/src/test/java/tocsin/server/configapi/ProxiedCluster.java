@@ -2,16 +2,15 @@ package tocsin.server.configapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import tocsin.ports.FreePort;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
-import tocsin.server.migration.Endpoint;
-import tocsin.server.wiring.Assembly;
+import tocsin.server.fixture.TestMember;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +53,7 @@ final class ProxiedCluster implements AutoCloseable {
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final List<String> web;
     private final List<String> mesh;
-    private final NavigableMap<Integer, Lifecycle> running = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Integer, TestMember> running = new ConcurrentSkipListMap<>();
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicInteger writes = new AtomicInteger();
     private final List<String> pages = new CopyOnWriteArrayList<>();
@@ -115,12 +114,7 @@ final class ProxiedCluster implements AutoCloseable {
         mesh.stream()
                 .filter(_ -> mesh.size() > 1)
                 .forEach(peer -> flags.add("--cluster.peer=" + peer));
-        var lifecycle = new Lifecycle();
-        running.put(member, lifecycle);
-        var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(flags.toArray(String[]::new));
-        Assembly.open(request.options(), lifecycle);
+        running.put(member, TestMember.start(flags));
     }
 
     void stop(int member) {
@@ -133,15 +127,14 @@ final class ProxiedCluster implements AutoCloseable {
 
     void awaitSettled() throws Throwable {
         for (int member : running.keySet()) {
-            Endpoint.eventually(() -> {
+            eventually(() -> {
                 JsonNode cluster = member(member, "root").json("/api/v2/status").path("cluster");
                 assertThat(cluster.path("status").asText()).isNotEqualTo("settling");
                 assertThat(cluster.path("peers")).hasSize(mesh.size() == 1 ? 0 : running.size());
             });
         }
         if (mesh.size() == 1) {
-            Endpoint.eventually(
-                    () -> assertThat(as("root").get(Client.GROUPS).statusCode()).isEqualTo(200));
+            eventually(() -> assertThat(as("root").get(Client.GROUPS).statusCode()).isEqualTo(200));
         }
     }
 
@@ -227,7 +220,7 @@ final class ProxiedCluster implements AutoCloseable {
     @Override
     public void close() {
         http.close();
-        running.values().forEach(Lifecycle::close);
+        running.values().forEach(TestMember::close);
         proxy.stop(0);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static tocsin.server.configapi.Client.expect;
 import static tocsin.server.configapi.Client.path;
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

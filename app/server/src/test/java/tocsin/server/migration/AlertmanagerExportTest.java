@@ -2,7 +2,7 @@ package tocsin.server.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,6 +15,8 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.server.cli.Cli;
 import tocsin.server.cli.command.Streams;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 import tocsin.silence.Silence;
 
 import java.io.ByteArrayOutputStream;

@@ -11,6 +11,7 @@ import tocsin.loop.LoopThread;
 import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
+import tocsin.server.fixture.Installation;
 import tocsin.server.lifecycle.StartException;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceLimits;

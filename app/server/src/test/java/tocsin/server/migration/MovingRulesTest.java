@@ -2,6 +2,8 @@ package tocsin.server.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.ports.FreePort;
 import tocsin.server.cli.Cli;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -88,14 +92,14 @@ class MovingRulesTest {
             List<Endpoint> members = startMembers(site);
             Endpoint first = members.getFirst();
             startPrometheus(first);
-            Endpoint.eventually(() ->
+            eventually(() ->
                     assertThat(
                                     prometheus
                                             .json("/api/v1/alertmanagers")
                                             .at("/data/activeAlertmanagers"))
                             .isNotEmpty());
             full = true;
-            Endpoint.eventually(() -> assertThat(site.pages()).containsExactly("DiskFull firing"));
+            eventually(() -> assertThat(site.pages()).containsExactly("DiskFull firing"));
             Instant slowSince = activeAt(prometheus, "DiskSlow");
 
             Files.writeString(
@@ -103,7 +107,7 @@ class MovingRulesTest {
                     "groups:\n" + DISKS + PLANTED.formatted("1", "0s", "OnlyHere"));
             configure(members, "[]");
             for (Endpoint member : members) {
-                Endpoint.eventually(() ->
+                eventually(() ->
                         assertThat(findings(member))
                                 .containsExactlyInAnyOrder(
                                         "DiskFull alert matching",
@@ -130,24 +134,23 @@ class MovingRulesTest {
             assertThat(first.get("/rules")).contains("In shadow mode");
             assertThat(first.get("/shadow/rules"))
                     .contains("dropped by remote write", "Nothing notifies for alerting rules");
-            Endpoint.eventually(() -> assertThat(activeAt(first, "DiskSlow")).isEqualTo(slowSince));
-            Endpoint.eventually(() -> assertThat(check(first, "disks")).isZero());
+            eventually(() -> assertThat(activeAt(first, "DiskSlow")).isEqualTo(slowSince));
+            eventually(() -> assertThat(check(first, "disks")).isZero());
             assertThat(sources(first)).containsExactly("prometheus");
 
             configure(members, "[{group: disks}]");
-            Endpoint.eventually(() -> assertThat(sources(first)).containsExactly("tocsin"));
+            eventually(() -> assertThat(sources(first)).containsExactly("tocsin"));
             Files.writeString(
                     root.resolve("rules.yml"),
                     "groups:\n" + PLANTED.formatted("100", "1h", "OnlyThere"));
             prometheus.send("POST", "/-/reload", "");
-            Endpoint.eventually(
-                    () -> assertThat(report(first).findValuesAsText("mode")).contains("moved"));
+            eventually(() -> assertThat(report(first).findValuesAsText("mode")).contains("moved"));
             site.awaitFlushes(first, "Canary");
             assertThat(site.pages()).containsExactly("DiskFull firing");
             assertThat(activeAt(members.getLast(), "DiskSlow")).isEqualTo(slowSince);
 
             full = false;
-            Endpoint.eventually(() ->
+            eventually(() ->
                     assertThat(site.pages())
                             .containsExactly("DiskFull firing", "DiskFull resolved"));
         }
@@ -167,7 +170,7 @@ class MovingRulesTest {
                             new Endpoint(FreePort.find()), "m" + members.size(), address, flags));
         }
         for (Endpoint member : members) {
-            Endpoint.eventually(() -> {
+            eventually(() -> {
                 JsonNode cluster = member.json("/api/v2/status").path("cluster");
                 assertThat(cluster.path("status").asText()).isEqualTo("ready");
                 assertThat(cluster.path("peers")).hasSize(3);

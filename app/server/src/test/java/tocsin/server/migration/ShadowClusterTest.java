@@ -2,7 +2,7 @@ package tocsin.server.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.ports.FreePort;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

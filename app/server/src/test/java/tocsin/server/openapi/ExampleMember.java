@@ -7,10 +7,11 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.ports.FreePort;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
-import tocsin.server.wiring.Assembly;
+import tocsin.server.fixture.TestMember;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -42,14 +44,13 @@ final class ExampleMember implements AutoCloseable {
     private static final String API = "/api/tocsin/v1";
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    private final Lifecycle lifecycle = new Lifecycle();
     private final HttpClient client = HttpClient.newHttpClient();
     private final String address = "127.0.0.1:" + FreePort.find();
     private final String probes = "127.0.0.1:" + FreePort.find();
+    private @Nullable TestMember member;
 
     void start(Path folder) throws Exception {
-        var request = (CommandLineReader.Request.Serve) CommandLineReader.read(configure(folder));
-        Assembly.open(request.options(), lifecycle);
+        member = TestMember.start(configure(folder));
         awaitExamples();
     }
 
@@ -186,15 +187,16 @@ final class ExampleMember implements AutoCloseable {
         return id;
     }
 
-    private JsonNode await(String path, String pointer) throws Exception {
-        Instant deadline = Instant.now().plusSeconds(90);
-        JsonNode found = get(path).at(pointer);
-        while (found.isMissingNode()) {
-            assertThat(Instant.now()).as("waiting for %s of %s", pointer, path).isBefore(deadline);
-            Thread.sleep(20);
-            found = get(path).at(pointer);
-        }
-        return found;
+    private JsonNode await(String path, String pointer) {
+        return Await.result(
+                Duration.ofSeconds(90),
+                () -> {
+                    JsonNode found = get(path).at(pointer);
+                    assertThat(found.isMissingNode())
+                            .as("%s of %s is missing", pointer, path)
+                            .isFalse();
+                    return found;
+                });
     }
 
     JsonNode get(String path) throws Exception {
@@ -233,6 +235,8 @@ final class ExampleMember implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        lifecycle.close();
+        if (member != null) {
+            member.close();
+        }
     }
 }

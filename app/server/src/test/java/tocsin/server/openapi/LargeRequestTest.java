@@ -2,6 +2,8 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -106,15 +109,7 @@ final class LargeRequestTest {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("log").toFile())
                         .start();
-        await(
-                "the start",
-                () -> {
-                    try {
-                        return member.probe("/-/ready").statusCode() == 200;
-                    } catch (IOException _) {
-                        return false;
-                    }
-                });
+        await("the start", () -> member.probe("/-/ready").statusCode() == 200);
         member.awaitExamples();
     }
 
@@ -300,14 +295,18 @@ final class LargeRequestTest {
         await("the canary", () -> delivered.stream().anyMatch(page -> page.contains(name)));
     }
 
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        Instant deadline = Instant.now().plusSeconds(180);
-        while (!condition.call()) {
-            assertThat(process.isAlive() && Instant.now().isBefore(deadline))
-                    .as(() -> "waiting for " + what + "\n" + log())
-                    .isTrue();
-            Thread.sleep(20);
-        }
+    private static void await(String what, Callable<Boolean> condition) {
+        eventually(
+                Duration.ofMinutes(3),
+                () -> {
+                    if (!process.isAlive()) {
+                        throw new IllegalStateException(
+                                "the member exited before " + what + "\n" + log());
+                    }
+                    assertThat(condition.call())
+                            .as(() -> "waiting for " + what + "\n" + log())
+                            .isTrue();
+                });
     }
 
     private static String log() {

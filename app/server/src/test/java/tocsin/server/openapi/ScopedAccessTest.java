@@ -2,11 +2,11 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
 import static tocsin.server.openapi.TwoTeams.NAME;
 import static tocsin.server.openapi.TwoTeams.encode;
 import static tocsin.server.openapi.TwoTeams.field;
 import static tocsin.server.openapi.TwoTeams.succeeded;
+import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

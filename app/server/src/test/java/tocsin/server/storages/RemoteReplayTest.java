@@ -2,7 +2,7 @@ package tocsin.server.storages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.ports.FreePort;
 import tocsin.server.cli.Cli;
 import tocsin.server.cli.command.Streams;
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

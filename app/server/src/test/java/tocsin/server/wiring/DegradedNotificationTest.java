@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.ports.FreePort;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.fixture.TestMember;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,17 +46,13 @@ final class DegradedNotificationTest {
                 Files.writeString(
                         folder.resolve("am.yml"),
                         CONFIG.formatted(receiver.getAddress().getPort()));
-        var serve =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(
-                                "--config.file=" + config,
-                                "--storage.path=" + folder.resolve("data"),
-                                "--web.listen-address=" + address,
-                                "--web.external-url=http://" + address,
-                                "--cluster.listen-address=");
-        var lifecycle = new Lifecycle();
-        try {
-            Assembly.open(serve.options(), lifecycle);
+        try (var _ =
+                TestMember.start(
+                        "--config.file=" + config,
+                        "--storage.path=" + folder.resolve("data"),
+                        "--web.listen-address=" + address,
+                        "--web.external-url=http://" + address,
+                        "--cluster.listen-address=")) {
             assertThat(call("POST", "/api/tocsin/v1/receivers/team/test")).contains("status 200");
             assertThat(call("GET", "/api/tocsin/v1/receivers"))
                     .contains("template_error", "missing");
@@ -66,7 +61,6 @@ final class DegradedNotificationTest {
                     .containsPattern(
                             "tocsin_notification_degradations_total.*template_error.*team.* 1");
         } finally {
-            lifecycle.close();
             receiver.stop(0);
         }
     }

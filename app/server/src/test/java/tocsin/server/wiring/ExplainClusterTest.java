@@ -2,6 +2,8 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -12,8 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.ports.FreePort;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.fixture.TestMember;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class ExplainClusterTest {
     private static final String API = "/api/tocsin/v1";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Lifecycle lifecycle = new Lifecycle();
+    private static final List<Runnable> stops = new ArrayList<>();
     private static final HttpClient client = HttpClient.newHttpClient();
     private static final List<String> members = new ArrayList<>();
 
@@ -76,7 +77,7 @@ class ExplainClusterTest {
                     }
                 });
         receiver.start();
-        lifecycle.opened("receiver", () -> receiver.stop(0));
+        stops.add(() -> receiver.stop(0));
         return receiver.getAddress().getPort();
     }
 
@@ -90,17 +91,14 @@ class ExplainClusterTest {
                         "--storage.path=" + folder.resolve("data" + members.size()),
                         "--web.listen-address=" + address,
                         "--cluster.listen-address=" + mesh));
-        var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(flags.toArray(String[]::new));
-        Assembly.open(request.options(), lifecycle.opened("member", new Lifecycle()));
+        stops.add(TestMember.start(flags)::close);
         members.add("http://" + address);
     }
 
     @AfterAll
     static void stop() {
         client.close();
-        lifecycle.close();
+        stops.reversed().forEach(Runnable::run);
     }
 
     private static String get(String member, String path) throws Exception {
@@ -129,12 +127,8 @@ class ExplainClusterTest {
         }
     }
 
-    private static void await(String member, String path, String text) throws Exception {
-        Instant deadline = Instant.now().plusSeconds(60);
-        for (String body = get(member, path); !body.contains(text); body = get(member, path)) {
-            assertThat(Instant.now()).as("waiting for %s in %s", text, body).isBefore(deadline);
-            Thread.sleep(50);
-        }
+    private static void await(String member, String path, String text) {
+        eventually(() -> assertThat(get(member, path)).contains(text));
     }
 
     @Test

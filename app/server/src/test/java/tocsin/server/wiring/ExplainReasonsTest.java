@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.ports.FreePort;
 import tocsin.reason.Reason;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.fixture.TestMember;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.remote.Transport;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ import java.util.function.Predicate;
 /// Reasons that are planted on one complete member get their own verdict on both.
 class ExplainReasonsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Lifecycle lifecycle = new Lifecycle();
+    private static final List<Runnable> stops = new ArrayList<>();
     private static final HttpClient client = HttpClient.newHttpClient();
     private static final List<String> members = new ArrayList<>();
     private static final String RULES =
@@ -92,7 +93,7 @@ class ExplainReasonsTest {
                     }
                 });
         receiver.start();
-        lifecycle.opened("receiver", () -> receiver.stop(0));
+        stops.add(() -> receiver.stop(0));
         String seed = "127.0.0.1:" + FreePort.find();
         startMember(seed);
         startMember("127.0.0.1:0", "--cluster.peer=" + seed);
@@ -130,10 +131,7 @@ class ExplainReasonsTest {
                         "--alerts.per-alertname-limit=2",
                         "--cluster.label=reasons",
                         "--cluster.listen-address=" + mesh));
-        var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(flags.toArray(String[]::new));
-        Assembly.open(request.options(), lifecycle.opened("member", new Lifecycle()));
+        stops.add(TestMember.start(flags)::close);
         members.add("http://" + address);
     }
 
@@ -228,32 +226,29 @@ class ExplainReasonsTest {
     }
 
     private static JsonNode await(String filter, Predicate<JsonNode> wanted) throws Exception {
-        Instant deadline = Instant.now().plusSeconds(90);
-        while (true) {
-            var answers = new ArrayList<JsonNode>();
-            for (String member : members) {
-                answers.add(
-                        JSON.readTree(
-                                get(
-                                        member
-                                                + "/api/tocsin/v1/explain?filter=alertname%3D"
-                                                + filter)));
-            }
-            if (answers.stream().allMatch(wanted)
-                    && answers.getFirst()
-                            .path("verdict")
-                            .equals(answers.getLast().path("verdict"))) {
-                return answers.getLast();
-            }
-            assertThat(Instant.now()).as("%s", answers).isBefore(deadline);
-            Thread.sleep(100);
-        }
+        return Await.result(
+                Duration.ofSeconds(90),
+                () -> {
+                    var answers = new ArrayList<JsonNode>();
+                    for (String member : members) {
+                        answers.add(
+                                JSON.readTree(
+                                        get(
+                                                member
+                                                        + "/api/tocsin/v1/explain?filter=alertname%3D"
+                                                        + filter)));
+                    }
+                    assertThat(answers).allMatch(wanted);
+                    assertThat(answers.getFirst().path("verdict"))
+                            .isEqualTo(answers.getLast().path("verdict"));
+                    return answers.getLast();
+                });
     }
 
     @AfterAll
     static void stop() {
         client.close();
-        lifecycle.close();
+        stops.reversed().forEach(Runnable::run);
     }
 
     @ParameterizedTest

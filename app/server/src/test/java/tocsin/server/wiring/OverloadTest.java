@@ -2,14 +2,15 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.ports.FreePort;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.fixture.TestMember;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,10 +23,10 @@ import java.util.stream.IntStream;
 
 /// One member with small memory limits.
 final class OverloadTest {
-    private static final Lifecycle LIFECYCLE = new Lifecycle();
     private static final String ADDRESS = "127.0.0.1:" + FreePort.find();
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static TestMember member;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -44,24 +45,22 @@ groups:
   - {alert: Heavy, expr: 'max_over_time(vector(1)[10d:1s])'}
   - {alert: Light, expr: 'vector(1)'}
 """);
-        var serve =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(
-                                "--config.file=" + config,
-                                "--rules=" + rules,
-                                "--storage.path=" + folder.resolve("data"),
-                                "--web.listen-address=" + ADDRESS,
-                                "--cluster.listen-address=",
-                                "--memory.alert-limit=1MB",
-                                "--memory.rule-limit=1MB",
-                                "--memory.request-limit=1MB");
-        Assembly.open(serve.options(), LIFECYCLE);
+        member =
+                TestMember.start(
+                        "--config.file=" + config,
+                        "--rules=" + rules,
+                        "--storage.path=" + folder.resolve("data"),
+                        "--web.listen-address=" + ADDRESS,
+                        "--cluster.listen-address=",
+                        "--memory.alert-limit=1MB",
+                        "--memory.rule-limit=1MB",
+                        "--memory.request-limit=1MB");
     }
 
     @AfterAll
     static void stop() {
         CLIENT.shutdownNow();
-        LIFECYCLE.close();
+        member.close();
     }
 
     @Test
@@ -89,11 +88,8 @@ groups:
         assertThat(get("/api/v1/query?query=42" + "+".repeat(900_000))).contains("\"42\"");
     }
 
-    private static void await(String path, String text) throws Exception {
-        for (int i = 0; i < 600 && !get(path).contains(text); i++) {
-            Thread.sleep(100);
-        }
-        assertThat(get(path)).contains(text);
+    private static void await(String path, String text) {
+        eventually(() -> assertThat(get(path)).contains(text));
     }
 
     private static HttpResponse<String> post(String name, int count) throws Exception {

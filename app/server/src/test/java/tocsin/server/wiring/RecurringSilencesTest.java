@@ -2,15 +2,15 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.server.cli.Cli;
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,12 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Installation;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,10 +49,10 @@ class RefusedRequestsTest {
                     .isEqualTo(401);
 
             String explain = api + "/tocsin/v1/explain?filter=alertname%3D";
-            Endpoint.eventually(() ->
+            eventually(() ->
                     assertThat(send(client, "GET", explain + "Posted", VIEWER).body())
                             .contains("alerts-refused", "from 127.0.0.1 got status 403"));
-            Endpoint.eventually(() ->
+            eventually(() ->
                     assertThat(send(client, "GET", explain + "Full", VIEWER).body())
                             .contains("write-refused", "status 401")
                             .doesNotContain("mistyped"));

@@ -2,8 +2,8 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
 import static tocsin.server.wiring.TeamClient.encode;
+import static tocsin.testkit.Await.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.codec.internal.SeriesProto;
 

@@ -2,7 +2,7 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -10,8 +10,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.io.IOException;
 import java.net.URI;

@@ -2,13 +2,15 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import tocsin.labels.Labels;
-import tocsin.server.migration.Endpoint;
+import tocsin.server.fixture.Endpoint;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.codec.internal.SeriesProto;
 
@@ -125,7 +127,7 @@ record TeamClient(Endpoint member, String name) {
                                 .json()
                                 .path("id")
                                 .asText();
-        Endpoint.eventually(
+        eventually(
                 () -> assertThat(get(path).json().path("state").asText()).isIn("done", "failed"));
         return path;
     }

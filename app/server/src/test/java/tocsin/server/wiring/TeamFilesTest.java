@@ -3,14 +3,14 @@ package tocsin.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import static tocsin.server.migration.Endpoint.eventually;
+import static tocsin.testkit.Await.eventually;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.migration.Endpoint;
-import tocsin.server.migration.Installation;
+import tocsin.server.fixture.Endpoint;
+import tocsin.server.fixture.Installation;
 
 import java.io.IOException;
 import java.nio.file.Files;

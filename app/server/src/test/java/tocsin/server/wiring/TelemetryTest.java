@@ -2,6 +2,8 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -20,8 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.fixture.TestMember;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -34,13 +35,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /// Runs a member against a loopback server that is its receiver, its OTLP collector and its event
@@ -119,8 +118,7 @@ class TelemetryTest {
     @Test
     void alertsAreTracedRecordedAndCounted() throws Exception {
         Path events = folder.resolve("events.jsonl");
-        try (var lifecycle = new Lifecycle()) {
-            Assembly member = open(lifecycle, configure("compression: gzip"));
+        try (var member = start(configure("compression: gzip"))) {
             String silence =
                     call(
                             "POST",
@@ -145,7 +143,7 @@ class TelemetryTest {
                                 + " 1");
 
             configure("client_type: http");
-            member.reload();
+            member.assembly().reload();
             call(
                     "DELETE",
                     "/api/v2/silence/"
@@ -198,19 +196,17 @@ class TelemetryTest {
                 CONFIG.formatted(peer.getURI().getAuthority(), tracing));
     }
 
-    private Assembly open(Lifecycle lifecycle, Path config) throws Exception {
-        var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(
-                                "--config.file=" + config,
-                                "--storage.path=" + folder.resolve("data"),
-                                "--web.listen-address=127.0.0.1:0",
-                                "--cluster.listen-address=",
-                                "--auto-gomemlimit.ratio=0.8",
-                                "--web.systemd-socket",
-                                "--enable-feature=event-recorder,receiver-name-in-metrics,group-key-in-metrics");
-        Assembly member = Assembly.open(request.options(), lifecycle);
-        url = "http://127.0.0.1:" + member.addresses().getFirst().getPort();
+    private TestMember start(Path config) throws Exception {
+        var member =
+                TestMember.start(
+                        "--config.file=" + config,
+                        "--storage.path=" + folder.resolve("data"),
+                        "--web.listen-address=127.0.0.1:0",
+                        "--cluster.listen-address=",
+                        "--auto-gomemlimit.ratio=0.8",
+                        "--web.systemd-socket",
+                        "--enable-feature=event-recorder,receiver-name-in-metrics,group-key-in-metrics");
+        url = member.api().url();
         return member;
     }
 
@@ -230,13 +226,7 @@ class TelemetryTest {
         return response.body();
     }
 
-    private static void await(Path file, String... texts) throws Exception {
-        Instant deadline = Instant.now().plusSeconds(30);
-        while (Instant.now().isBefore(deadline)
-                && !(Files.exists(file)
-                        && Stream.of(texts).allMatch(Files.readString(file)::contains))) {
-            Thread.sleep(20);
-        }
-        assertThat(file).content().contains(texts);
+    private static void await(Path file, String... texts) {
+        eventually(() -> assertThat(file).content().contains(texts));
     }
 }

@@ -1,5 +1,9 @@
 package tocsin.promql.beside;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.testkit.Await.eventually;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
@@ -19,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,13 +61,13 @@ final class Debian implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("log").toFile())
                         .start();
-        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!isReady()) {
-            if (!process.isAlive() || System.nanoTime() - deadline > 0) {
-                throw new IOException(Files.readString(folder.resolve("log")));
+        eventually(() -> {
+            String log = Files.readString(folder.resolve("log"));
+            if (!process.isAlive()) {
+                throw new IllegalStateException(log);
             }
-            Thread.sleep(50);
-        }
+            assertThat(isReady()).as("%s", log).isTrue();
+        });
     }
 
     private boolean isReady() throws InterruptedException {

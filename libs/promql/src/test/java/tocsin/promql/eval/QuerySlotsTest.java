@@ -3,6 +3,8 @@ package tocsin.promql.eval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static tocsin.testkit.Await.eventually;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -31,9 +33,7 @@ final class QuerySlotsTest {
     }
 
     private static void untilWaiting(QuerySlots slots, int count) {
-        while (slots.waiting() != count) {
-            Thread.onSpinWait();
-        }
+        eventually(() -> assertThat(slots.waiting()).isEqualTo(count));
     }
 
     private static Kind failure(Future<?> query) throws InterruptedException {

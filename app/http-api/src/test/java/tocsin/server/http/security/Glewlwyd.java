@@ -2,6 +2,8 @@ package tocsin.server.http.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -9,8 +11,6 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 
 import tocsin.ports.FreePort;
 
-import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -19,8 +19,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 
 /// Debian's Glewlwyd, an OpenID Connect provider, on loopback with a new database.
 final class Glewlwyd implements AutoCloseable {
@@ -145,17 +143,13 @@ final class Glewlwyd implements AutoCloseable {
                         "*/*"));
     }
 
-    private void awaitStart() throws Exception {
-        Instant deadline = Instant.now().plusSeconds(60);
-        while (true) {
-            try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                return;
-            } catch (ConnectException e) {
-                if (process.waitFor(50, TimeUnit.MILLISECONDS) || Instant.now().isAfter(deadline)) {
-                    throw new IOException("glewlwyd did not start", e);
-                }
+    private void awaitStart() {
+        eventually(() -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("glewlwyd has exited");
             }
-        }
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
+        });
     }
 
     private HttpResponse<String> call(String method, String path, String json, String... headers)

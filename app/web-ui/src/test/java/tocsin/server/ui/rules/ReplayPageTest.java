@@ -2,6 +2,8 @@ package tocsin.server.ui.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,12 +83,10 @@ class ReplayPageTest {
                 BodyHandlers.ofString());
     }
 
-    private void awaitResult() throws InterruptedException {
-        while (replays.find("r1", Optional.empty()).orElseThrow().state() instanceof State.Waiting
-                || replays.find("r1", Optional.empty()).orElseThrow().state()
-                        instanceof State.Running) {
-            Thread.sleep(10);
-        }
+    private void awaitResult() {
+        eventually(() ->
+                assertThat(replays.find("r1", Optional.empty()).orElseThrow().state())
+                        .isNotInstanceOfAny(State.Waiting.class, State.Running.class));
     }
 
     private static String encoded(String text) {
