@@ -11,6 +11,8 @@ import java.util.Locale;
 /// Parses a line such as `name{label="value"} 1.5 1700000000.123 # {trace="x"} 1`. The exemplar
 /// after `#` is ignored, because blocks cannot store it.
 final class SampleLine {
+    private static final int MAX_LONG_DIGITS = 19;
+
     private final String text;
     private final long line;
     private int at;
@@ -170,9 +172,13 @@ final class SampleLine {
 
     private long millis(String word) throws OpenMetricsException {
         try {
-            return new BigDecimal(word)
-                    .movePointRight(3)
-                    .setScale(0, RoundingMode.DOWN)
+            BigDecimal millis = new BigDecimal(word).scaleByPowerOfTen(3);
+            // Rounding a number like 1e99999999 would take minutes.
+            long digits = (long) millis.precision() - millis.scale();
+            if (digits <= 0 || millis.signum() == 0) {
+                return 0;
+            }
+            return (digits > MAX_LONG_DIGITS ? millis : millis.setScale(0, RoundingMode.DOWN))
                     .longValueExact();
         } catch (ArithmeticException | NumberFormatException _) {
             throw wrong("\"" + word + "\" is not a timestamp in seconds");
