@@ -2,16 +2,13 @@ package tocsin.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.web.Role;
+import tocsin.server.fixture.ServerClasses;
 import tocsin.server.http.Roles;
 
 import java.lang.annotation.Annotation;
@@ -95,14 +92,10 @@ class EndpointRolesTest {
     @Test
     void everyEndpointHasTheExpectedRole() {
         var found = new TreeSet<String>();
-        var classes =
-                new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages("tocsin.server");
-        for (JavaClass type : classes) {
-            if (type.isAnnotatedWith(Path.class)) {
-                for (Method method : type.reflect().getDeclaredMethods()) {
-                    add(found, type.reflect().getAnnotation(Path.class).value(), method);
+        for (Class<?> type : ServerClasses.ALL) {
+            if (type.isAnnotationPresent(Path.class)) {
+                for (Method method : type.getDeclaredMethods()) {
+                    add(found, type.getAnnotation(Path.class).value(), method);
                 }
             }
         }

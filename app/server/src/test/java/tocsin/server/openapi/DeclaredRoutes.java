@@ -3,13 +3,12 @@ package tocsin.server.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 
+import tocsin.server.fixture.ServerClasses;
 import tocsin.server.http.FastPathHandler;
 import tocsin.server.http.Roles;
 import tocsin.server.http.Scoping;
@@ -61,14 +60,9 @@ final class DeclaredRoutes {
     private static Map<String, Declaration> declarations() {
         var routes = new TreeMap<String, Declaration>();
         OidcLogin.ROUTES.forEach(route -> routes.put(route, new Declaration(Scoping.SHARED)));
-        var classes =
-                new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .withImportOption(location -> !location.contains("-tests.jar"))
-                        .importPackages("tocsin.server");
-        for (var type : classes) {
-            if (type.isAnnotatedWith(Path.class)) {
-                for (Method method : type.reflect().getDeclaredMethods()) {
+        for (Class<?> type : ServerClasses.ALL) {
+            if (type.isAnnotationPresent(Path.class)) {
+                for (Method method : type.getDeclaredMethods()) {
                     routesOf(method)
                             .forEach(route ->
                                     routes.put(
@@ -77,8 +71,8 @@ final class DeclaredRoutes {
                                                     queryParameters(method),
                                                     Roles.scoping(method))));
                 }
-            } else if (type.isAssignableTo(FastPathHandler.class) && !type.isInterface()) {
-                String name = type.reflect().getNestHost().getSimpleName();
+            } else if (FastPathHandler.class.isAssignableFrom(type) && !type.isInterface()) {
+                String name = type.getNestHost().getSimpleName();
                 assertThat(FAST_PATHS)
                         .as("Add the routes of %s to DeclaredRoutes.FAST_PATHS", name)
                         .containsKey(name);
