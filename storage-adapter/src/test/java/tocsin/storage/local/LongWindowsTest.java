@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class LongWindowsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void keptWindowsGiveTheResultsOfAScan(int seed) throws IOException {
         var random = new Random(seed);
         // Short retentions remove samples from windows, and long ones let blocks be compacted.

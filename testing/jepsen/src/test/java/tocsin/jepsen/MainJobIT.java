@@ -224,6 +224,7 @@ class MainJobIT {
     }
 
     @Test
+    @Tag("long")
     void aPeerTakesOverFromAKilledSenderWithoutADuplicate() {
         sink.answerWith(new WebhookSink.Answer(503, Duration.ZERO));
         fire(cluster.member(0), "Handover");

@@ -31,6 +31,7 @@ final class TutorialsIT {
     @TempDir Path folder;
 
     @Test
+    @Tag("long")
     void aPageSurvivesTheMemberThatAcceptedIt() throws Exception {
         follow("three-members.md");
     }

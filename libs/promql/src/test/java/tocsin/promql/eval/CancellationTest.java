@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,6 +139,7 @@ final class CancellationTest {
                 "count_values by (le) ('v', m)",
                 "max_over_time(sum by (le) (m)[1m:15s])"
             })
+    @Tag("long")
     void aCancelledPlanCanBeReused(String query) {
         try (Prepared prepared = engine.prepare(query)) {
             Result.Value whole = run(prepared, new Cancellation()).value();

@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// One member starts and stops using another as its remote storage, by reloads.
+@Tag("long")
 class StoragesReloadIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String QUIET = "self_scrape: {interval: 0s}\n";

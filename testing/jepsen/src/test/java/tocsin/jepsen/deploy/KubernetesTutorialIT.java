@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.marcnuri.helm.Helm;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 
 /// Follows the Kubernetes tutorial without Kubernetes: the containers of one pod of the chart run
 /// as processes, against a mock API. `deploy/trial/run teams` follows it on a real cluster.
+@Tag("long")
 final class KubernetesTutorialIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
