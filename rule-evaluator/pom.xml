@@ -19,4 +19,11 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <!-- Most modules wait for these tests, which would leave a core idle. -->
+    <profile>
+      <id>all-tests</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

@@ -11,8 +11,6 @@
   <artifactId>storage-adapter</artifactId>
 
   <properties>
-    <!-- These tests compute for long enough to gain from the optimizing compiler. -->
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
   </properties>
 
@@ -45,4 +43,11 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- Most modules wait for these tests, which would leave a core idle. -->
+    <profile>
+      <id>all-tests</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

@@ -24,4 +24,14 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <!-- Simulations have no deadlines, so in CI they get the CPU time that the other tests leave. -->
+    <profile>
+      <id>low-priority</id>
+      <activation><property><name>env.TOCSIN_CI_JDK</name></property></activation>
+      <properties>
+        <jvm>${maven.multiModuleProjectDirectory}/.ci/low-priority/bin/java</jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>
