@@ -346,12 +346,15 @@
     <!-- The linters: compiler warnings, Error Prone, NullAway, Enforcer, the formatter and the conventions. -->
     <profile>
       <id>lint</id>
+      <!-- tools/check creates this file in the modules that have changed. -->
+      <activation><file><exists>${basedir}/target/lint</exists></file></activation>
       <modules>
         <module>testing/gates</module>
       </modules>
       <properties>
+        <errorprone.excluded>.*/target/generated-sources/.*</errorprone.excluded>
         <!-- Error Prone checks sources and tests; NullAway checks sources only. -->
-        <errorprone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</errorprone>
+        <errorprone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:${errorprone.excluded}</errorprone>
         <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
         <!-- Tests bind to loopback literals, split their own fixtures and name their configuration templates. -->
         <errorprone.test>${errorprone} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -XepCompilingTestOnlyCode</errorprone.test>

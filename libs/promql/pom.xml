@@ -11,11 +11,6 @@
   </parent>
   <artifactId>promql</artifactId>
 
-  <properties>
-    <!-- These tests compute for long enough to gain from the optimizing compiler. -->
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
