@@ -31,4 +31,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Most modules wait for these tests, which would leave a core idle. -->
+    <profile>
+      <id>all-tests</id>
+      <properties><forkCount>2</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

@@ -12,6 +12,7 @@ import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.server.member.environment.StartException;
+import tocsin.server.fixture.Installation;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceLimits;
 import tocsin.silence.SilenceSchema;
