@@ -6,7 +6,7 @@ import tocsin.replica.Versioned;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 
 /// Decodes the records of a large log in parallel, and applies them in order on the reading thread.
@@ -17,7 +17,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
 
     private final MapSchema<K, V> schema;
     private final Consumer<Found<K, V>> apply;
-    private final ArrayDeque<CompletableFuture<List<Found<K, V>>>> ahead = new ArrayDeque<>();
+    private final ArrayDeque<ForkJoinTask<List<Found<K, V>>>> ahead = new ArrayDeque<>();
     private List<byte[]> batch = new ArrayList<>();
     private int records;
 
@@ -56,7 +56,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
     private void sendAhead() {
         List<byte[]> full = batch;
         batch = new ArrayList<>(BATCH);
-        ahead.add(CompletableFuture.supplyAsync(() -> full.stream().map(this::read).toList()));
+        ahead.add(ForkJoinTask.adapt(() -> full.stream().map(this::read).toList()).fork());
         if (ahead.size() > MAX_AHEAD) {
             ahead.remove().join().forEach(apply);
         }

@@ -88,10 +88,11 @@ final class SimMember {
         return call(() -> store().append(samples));
     }
 
-    /// Posts an alert, and responds once it is stored.
+    /// Posts an alert. The response says when it is stored, or that the disk refused it.
     CompletableFuture<Integer> post(Function<Instant, Alert> alert) {
-        return call(() ->
-                loop().ask(() -> pipeline().put(List.of(alert.apply(loop().now())))).join().join());
+        return CompletableFuture.completedFuture(alert)
+                .thenComposeAsync(
+                        each -> pipeline().put(List.of(each.apply(loop().now()))), loop());
     }
 
     /// Creates a silence, and calls back once it is durable.

@@ -8,7 +8,10 @@ import tocsin.loop.EventLoop;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletableFuture.AsynchronousCompletionTask;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.locks.LockSupport;
 
 /// Runs the blocking code of one process in virtual time.
 ///
@@ -85,7 +88,9 @@ final class SimThreads implements BlockingScheduler {
             }
         }
 
-        /// A yield or a contended monitor depends on real time, so it must not end the turn.
+        /// A yield, a contended monitor and a parallel computation depend on real time, so they
+        /// must not end the turn.
+        @SuppressWarnings("ThreadPriorityCheck") // Yielding only leaves the core to that work.
         private void run(Runnable continuation) {
             running = true;
             do {
@@ -101,7 +106,12 @@ final class SimThreads implements BlockingScheduler {
 
         private boolean waitsForTheRealWorld() {
             Thread.State state = thread.getState();
-            return state == Thread.State.BLOCKED || state == Thread.State.RUNNABLE;
+            // A wait for a CompletableFuture is a ForkJoinTask too.
+            Object blocker = LockSupport.getBlocker(thread);
+            return state == Thread.State.BLOCKED
+                    || state == Thread.State.RUNNABLE
+                    || (blocker instanceof ForkJoinTask<?>
+                            && !(blocker instanceof AsynchronousCompletionTask));
         }
     }
 
