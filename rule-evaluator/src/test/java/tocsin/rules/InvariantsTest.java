@@ -2,8 +2,10 @@ package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
@@ -22,8 +24,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// Compares random rules over random samples with the plain fold over the complete samples: first
 /// with punctual senders, then with lagging ones, then with member faults.
@@ -107,18 +111,61 @@ class InvariantsTest {
 
     @Test
     void aMemberThatIsCutOffResolvesNothingAndAgreesAfterwards() {
-        Seeded.forAll(
-                SEEDS,
-                Trial::new,
-                trial -> {
-                    List.of("a", "b", "c").forEach(trial::start);
-                    trial.cutOffOneMember();
-                    trial.run();
-                    trial.assertRecordIsComplete();
-                    trial.assertNothingEndsEarly();
-                    trial.assertEveryIncidentIsPaged();
-                    trial.assertNothingStaysOpen();
-                });
+        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkCutOff);
+    }
+
+    private static void checkCutOff(Trial trial) {
+        List.of("a", "b", "c").forEach(trial::start);
+        trial.cutOffOneMember();
+        trial.run();
+        trial.assertRecordIsComplete();
+        trial.assertNothingEndsEarly();
+        trial.assertEveryIncidentIsPaged();
+        trial.assertNothingStaysOpen();
+    }
+
+    /// The modes of this test.
+    private enum Mode {
+        PUNCTUAL(InvariantsTest::checkPunctual, Set.of()),
+        LAGGING(InvariantsTest::checkLagging, Set.of()),
+        CRASHES(InvariantsTest::checkCrashes, Set.of(136, 281)),
+        CUT_OFF(InvariantsTest::checkCutOff, Set.of(113));
+
+        @SuppressWarnings("ImmutableEnumChecker") // A method reference.
+        private final Seeded.Check<Trial> check;
+
+        /// Known faults of the product. A new owner guesses from the rule state what receivers were
+        /// sent, so it leaves a page to expire, or sends a resolved incident again.
+        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+        private final Set<Integer> failing;
+
+        Mode(Seeded.Check<Trial> check, Set<Integer> failing) {
+            this.check = check;
+            this.failing = failing;
+        }
+
+        boolean fails(int seed) {
+            try {
+                Seeded.forSeed(seed, Trial::new, check);
+                return false;
+            } catch (AssertionError _) {
+                return true;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CRASHES", "CUT_OFF"})
+    void theListedSeedsStillFail(Mode mode) {
+        assertThat(mode.failing).allMatch(mode::fails);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("soak")
+    void noOtherOfManySeedsFails(Mode mode) {
+        assertThat(IntStream.range(0, 500).filter(mode::fails))
+                .containsExactlyInAnyOrderElementsOf(mode.failing);
     }
 
     /// One run of a cluster beside the oracle.

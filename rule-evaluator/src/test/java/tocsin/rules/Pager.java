@@ -18,6 +18,9 @@ final class Pager implements AlertSink {
     private final List<Page> pages = new ArrayList<>();
     private final Map<Labels, Page> open = new HashMap<>();
 
+    /// As in the pipeline, an older version of an alert does not replace a newer one.
+    private final Map<Labels, Instant> updated = new HashMap<>();
+
     /// One notified incident.
     static final class Page {
         final Labels labels;
@@ -58,6 +61,10 @@ final class Pager implements AlertSink {
     public void accept(List<Alert> alerts) {
         expire();
         for (Alert alert : alerts) {
+            if (alert.updatedAt().isBefore(updated.getOrDefault(alert.labels(), Instant.MIN))) {
+                continue;
+            }
+            updated.put(alert.labels(), alert.updatedAt());
             if (!alert.isResolved(alert.updatedAt())) {
                 Page page = open.computeIfAbsent(alert.labels(), _ -> begin(alert));
                 page.start = Collections.min(List.of(page.start, alert.startsAt()));
