@@ -238,14 +238,15 @@ final class MemberScenario {
             case PARTITION -> partition();
             case LOST_DISK -> restart(anyone(), within(200, 1_300), cluster::loseDisk);
             case STARVATION -> starve();
-            case CLOCK_SKEW ->
-                    cluster.live()
-                            .values()
-                            .forEach(member ->
-                                    member.loop()
-                                            .skew(
-                                                    Duration.ofMillis(
-                                                            random.nextLong(-2_000, 2_000))));
+            case CLOCK_SKEW -> skewClocks();
+        }
+    }
+
+    /// The clocks are still right when the rules are loaded, which decides their first evaluation.
+    private void skewClocks() {
+        for (SimMember member : cluster.live().values()) {
+            var skew = Duration.ofMillis(random.nextLong(-2_000, 2_000));
+            at(within(70, 90), () -> member.loop().skew(skew));
         }
     }
 

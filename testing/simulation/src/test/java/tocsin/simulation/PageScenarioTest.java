@@ -2,7 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,23 +16,25 @@ import java.util.stream.LongStream;
 final class PageScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.page.seeds", 60);
 
-    private static List<Verdict> verdicts;
+    private static final long SHORT_RUN = 10;
 
-    @BeforeAll
-    static void runSeeds() {
-        verdicts = LongStream.range(0, SEEDS).mapToObj(PageScenario::run).toList();
+    @Test
+    void alertsAndResolutionsAreNotifiedUnderFaultsAndDuplicatesHaveACause() {
+        assertPass(0, SHORT_RUN);
     }
 
     @Test
-    void firingAlertsAreNotifiedUnderFaults() {
+    @Tag("long")
+    void furtherSeedsPass() {
+        assertPass(SHORT_RUN, SEEDS);
+    }
+
+    private static void assertPass(long from, long to) {
+        List<Verdict> verdicts = LongStream.range(from, to).mapToObj(PageScenario::run).toList();
         assertThat(verdicts.stream().flatMap(verdict -> verdict.lost().stream())).isEmpty();
-        assertThat(verdicts.stream().mapToInt(Verdict::pages).sum())
-                .isGreaterThan((int) (10 * SEEDS));
-    }
-
-    @Test
-    void resolutionsAreSentAndDuplicatesHaveACause() {
         assertThat(verdicts.stream().flatMap(verdict -> verdict.unfinished().stream())).isEmpty();
+        assertThat(verdicts.stream().mapToLong(Verdict::pages).sum())
+                .isGreaterThan(10 * (to - from));
     }
 
     /// Seeds that found a log entry arriving before its alert, and a resolution lost to a fast

@@ -66,6 +66,7 @@ final class RuleScenarioTest {
     /// In both seeds a new owner receives a group's progress without its alert state.
     @ParameterizedTest
     @ValueSource(longs = {205, 316})
+    @Tag("long")
     void nothingIsMissingWhateverBreaks(long seed) {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }

@@ -27,6 +27,7 @@ final class SampleScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void seedsThatOnceFailedPass() {
         for (long seed : ONCE_DIVERGED) {
             assertThat(SampleScenario.run(seed).problems()).as("seed %d", seed).isEmpty();

@@ -23,8 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.server.environment.Telemetry;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.fixture.TestMember;
 
 import java.io.ByteArrayInputStream;

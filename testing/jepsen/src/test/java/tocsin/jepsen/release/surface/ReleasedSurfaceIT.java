@@ -31,7 +31,13 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES = Map.of();
+    private static final Map<String, String> NEW_TYPES =
+            Map.of(
+                    "tocsin.reason.Description",
+                    "lets an Event carry its typed detail without exposing internal types",
+                    "tocsin.replica.MemoryMap",
+                    "the map of LoneReplication and the test kit; an internal package would form a"
+                            + " cycle");
 
     /// Released defaults that gave wrong results, each with the entry that must replace it. The
     /// upgrade guide lists them. Empty this when the release that corrects them is recorded.
