@@ -24,8 +24,7 @@ final class EmptiedMethodLoader extends ClassLoader {
     }
 
     @Override
-    protected synchronized Class<?> loadClass(String name, boolean resolve)
-            throws ClassNotFoundException {
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (!name.startsWith("tocsin.")) {
             return super.loadClass(name, resolve);
         }

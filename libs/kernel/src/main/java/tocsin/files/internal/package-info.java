@@ -1,4 +1,4 @@
-/// Copies of configuration files in the data directory.
+/// Copies of configuration files in the data directory. This package is not API.
 @NullMarked
 package tocsin.files.internal;
 
