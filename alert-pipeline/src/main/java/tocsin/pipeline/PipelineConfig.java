@@ -66,6 +66,12 @@ public record PipelineConfig(
                 route, receivers, inhibitRules, timeIntervals, resolveTimeout, routeLabels, terms);
     }
 
+    /// A copy with other receivers, such as the same ones with other notifiers.
+    public PipelineConfig withReceivers(List<Receiver> others) {
+        return new PipelineConfig(
+                route, others, inhibitRules, timeIntervals, resolveTimeout, routeLabels, outbox);
+    }
+
     private static void check(Route root, List<Receiver> receivers, Set<String> intervals) {
         var names = new HashSet<String>();
         for (Receiver receiver : receivers) {

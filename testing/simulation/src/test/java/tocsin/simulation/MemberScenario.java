@@ -216,14 +216,7 @@ final class MemberScenario {
                                         each.name(),
                                         List.of(new Integration("webhook", 0, true, notifier))))
                         .toList();
-        return new PipelineConfig(
-                config.route(),
-                receivers,
-                config.inhibitRules(),
-                config.timeIntervals(),
-                config.resolveTimeout(),
-                config.routeLabels(),
-                config.outbox());
+        return config.withReceivers(receivers);
     }
 
     private void plan(Faults faults) {

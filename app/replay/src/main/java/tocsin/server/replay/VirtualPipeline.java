@@ -90,14 +90,7 @@ public final class VirtualPipeline {
                     };
             receivers.add(new Receiver(receiver.name(), receiver.labels(), captured));
         }
-        return new PipelineConfig(
-                config.route(),
-                receivers,
-                config.inhibitRules(),
-                config.timeIntervals(),
-                config.resolveTimeout(),
-                config.routeLabels(),
-                config.outbox());
+        return config.withReceivers(receivers);
     }
 
     private Integration one(List<Integration> of) {

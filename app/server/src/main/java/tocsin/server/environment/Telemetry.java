@@ -100,14 +100,7 @@ public final class Telemetry implements AutoCloseable {
                 config.receivers().stream()
                         .map(receiver -> observed(receiver, config.route()))
                         .toList();
-        return new PipelineConfig(
-                config.route(),
-                receivers,
-                config.inhibitRules(),
-                config.timeIntervals(),
-                config.resolveTimeout(),
-                config.routeLabels(),
-                config.outbox());
+        return config.withReceivers(receivers);
     }
 
     private void useTracing(Optional<TracingSettings> settings) {

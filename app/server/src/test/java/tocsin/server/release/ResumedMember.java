@@ -34,6 +34,7 @@ import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
+import tocsin.server.cli.shell.Completion;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 import tocsin.testkit.SimLoop;
@@ -150,16 +151,10 @@ final class ResumedMember implements AutoCloseable {
                             notifications.add(notification);
                             return new Delivery.Delivered(Map.of(), "");
                         });
-        return new PipelineConfig(
-                config.route(),
+        return config.withReceivers(
                 config.receivers().stream()
                         .map(each -> new Receiver(each.name(), each.labels(), List.of(webhook)))
-                        .toList(),
-                config.inhibitRules(),
-                config.timeIntervals(),
-                config.resolveTimeout(),
-                config.routeLabels(),
-                config.outbox());
+                        .toList());
     }
 
     /// Stores a sender's sample.

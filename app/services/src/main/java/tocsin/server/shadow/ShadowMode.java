@@ -82,14 +82,7 @@ public final class ShadowMode implements AutoCloseable {
 
     /// A copy of a configuration that cannot send.
     public PipelineConfig withoutSending(PipelineConfig config) {
-        return new PipelineConfig(
-                config.route(),
-                config.receivers().stream().map(this::recording).toList(),
-                config.inhibitRules(),
-                config.timeIntervals(),
-                config.resolveTimeout(),
-                config.routeLabels(),
-                config.outbox());
+        return config.withReceivers(config.receivers().stream().map(this::recording).toList());
     }
 
     /// Alertmanager sends one copy for a receiver, so one integration represents it in the report:
