@@ -8,7 +8,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.durable.RecordLog;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.value.SampleBuffer;
@@ -21,6 +20,7 @@ import tocsin.storage.ingest.WriteOutcome;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.remote.Transport.Answer;
+import tocsin.testkit.MemoryLog;
 import tocsin.testkit.SimLoop;
 
 import java.io.IOException;
@@ -33,55 +33,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 
 class RemoteWriteSinkTest {
     @TempDir Path folder;
 
     private final SimLoop loop = new SimLoop();
-    private final Disk disk = new Disk();
+    private final MemoryLog disk = new MemoryLog(4);
     private final ArrayDeque<Integer> statuses = new ArrayDeque<>();
     private final List<String> sent = new ArrayList<>();
     private final List<byte[]> messages = new ArrayList<>();
-
-    /// An in-memory log that confirms writes immediately and outlives the sink.
-    private static final class Disk implements RecordLog {
-        final List<byte[]> records = new ArrayList<>();
-
-        @Override
-        public void recover(Consumer<byte[]> each) {
-            List.copyOf(records).forEach(each);
-        }
-
-        @Override
-        public void append(byte[] record, Completion completion) {
-            records.add(record);
-            completion.done(null);
-        }
-
-        @Override
-        public void barrier(Completion completion) {
-            completion.done(null);
-        }
-
-        @Override
-        public boolean isWorthCompacting() {
-            return records.size() > 4;
-        }
-
-        @Override
-        public void compact(Iterable<byte[]> snapshot) {
-            records.clear();
-            snapshot.forEach(records::add);
-        }
-
-        @Override
-        public Optional<String> trouble() {
-            return Optional.empty();
-        }
-    }
 
     private Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException {

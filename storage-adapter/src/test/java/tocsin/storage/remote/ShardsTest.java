@@ -15,6 +15,7 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.remote.Transport.Answer;
+import tocsin.testkit.MemoryLog;
 import tocsin.testkit.SimLoop;
 
 import java.io.IOException;
@@ -24,16 +25,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /// With slow, failing and concurrent requests, each series must arrive complete and in order.
 class ShardsTest {
     private final SimLoop loop = new SimLoop();
     private PrometheusRegistry registry = new PrometheusRegistry();
-    private final List<byte[]> disk = new ArrayList<>();
+
     private final Map<String, List<Long>> arrived = new HashMap<>();
     private final List<Runnable> running = new ArrayList<>();
     private final Random random = new Random(11);
@@ -43,40 +42,7 @@ class ShardsTest {
     private int requests;
     private long poisoned = -1;
 
-    private final RecordLog log =
-            new RecordLog() {
-                @Override
-                public void recover(Consumer<byte[]> each) {
-                    List.copyOf(disk).forEach(each);
-                }
-
-                @Override
-                public void append(byte[] record, Completion completion) {
-                    disk.add(record);
-                    completion.done(null);
-                }
-
-                @Override
-                public void barrier(Completion completion) {
-                    completion.done(null);
-                }
-
-                @Override
-                public boolean isWorthCompacting() {
-                    return disk.size() > 40;
-                }
-
-                @Override
-                public void compact(Iterable<byte[]> snapshot) {
-                    disk.clear();
-                    snapshot.forEach(disk::add);
-                }
-
-                @Override
-                public Optional<String> trouble() {
-                    return Optional.empty();
-                }
-            };
+    private final RecordLog log = new MemoryLog(40);
 
     private RemoteWriteSink sink(int min, int max) {
         var settings =

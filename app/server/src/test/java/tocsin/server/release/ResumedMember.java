@@ -7,7 +7,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.alert.Alert;
 import tocsin.config.AlertmanagerFile;
 import tocsin.durable.DurableLog;
-import tocsin.durable.RecordLog;
 import tocsin.history.MemoryHistory;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -34,9 +33,9 @@ import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
-import tocsin.server.cli.shell.Completion;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
+import tocsin.testkit.MemoryLog;
 import tocsin.testkit.SimLoop;
 import tocsin.yaml.Problems;
 
@@ -48,9 +47,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 
 /// The store, the rules and the pipeline of a member that continues from a data directory, in
 /// virtual time. It uses only released types, so it does not change with the rules' internal state.
@@ -76,7 +73,7 @@ final class ResumedMember implements AutoCloseable {
         this.mesh =
                 new Mesh(
                         new StoredMap.NoPeers(name, List.of()),
-                        map -> MemoryLog.copyOf(data.resolve("state").resolve(map)),
+                        map -> copyOfLog(data.resolve("state").resolve(map)),
                         MeshTiming.defaults(),
                         registry);
         var pipeline =
@@ -203,46 +200,13 @@ final class ResumedMember implements AutoCloseable {
         }
     }
 
-    /// A log that needs no disk thread, which virtual time could not wait for.
-    private record MemoryLog(List<byte[]> records) implements RecordLog {
-        static MemoryLog copyOf(Path folder) throws IOException {
-            var records = new ArrayList<byte[]>();
-            if (Files.exists(folder)) {
-                assertThat(DurableLog.read(folder, records::add)).as("corrupt bytes").isZero();
-            }
-            return new MemoryLog(records);
+    private static MemoryLog copyOfLog(Path folder) throws IOException {
+        var records = new ArrayList<byte[]>();
+        if (Files.exists(folder)) {
+            assertThat(DurableLog.read(folder, records::add)).as("corrupt bytes").isZero();
         }
-
-        @Override
-        public void recover(Consumer<byte[]> each) {
-            List.copyOf(records).forEach(each);
-        }
-
-        @Override
-        public void append(byte[] record, Completion completion) {
-            records.add(record);
-            completion.done(null);
-        }
-
-        @Override
-        public void barrier(Completion completion) {
-            completion.done(null);
-        }
-
-        @Override
-        public boolean isWorthCompacting() {
-            return false;
-        }
-
-        @Override
-        public void compact(Iterable<byte[]> snapshot) {
-            records.clear();
-            snapshot.forEach(records::add);
-        }
-
-        @Override
-        public Optional<String> trouble() {
-            return Optional.empty();
-        }
+        var log = new MemoryLog(Integer.MAX_VALUE);
+        log.compact(records);
+        return log;
     }
 }
