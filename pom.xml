@@ -57,6 +57,7 @@
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
+    <ical4j.version>4.4.0</ical4j.version>
     <commonmark.version>0.33.0</commonmark.version>
     <java.diff.utils.version>4.18</java.diff.utils.version>
     <autolink.version>0.12.0</autolink.version>
@@ -154,6 +155,7 @@
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId><version>${mustache.version}</version></dependency>
+      <dependency><groupId>org.mnode.ical4j</groupId><artifactId>ical4j</artifactId><version>${ical4j.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-autolink</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.nibor.autolink</groupId><artifactId>autolink</artifactId><version>${autolink.version}</version></dependency>

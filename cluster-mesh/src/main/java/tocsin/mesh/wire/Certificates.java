@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.tls.internal.ClientIdentity;
+import tocsin.tls.internal.ServerTrust;
+
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
@@ -130,15 +134,20 @@ public final class Certificates implements Trust {
                 server.trustManager(material.clientAuthorities());
             }
             var client = SslContextBuilder.forClient();
-            material.client().ifPresent(own -> client.keyManager(own.key(), own.chain()));
+            if (material.client().isPresent()) {
+                Identity own = material.client().get();
+                client.keyManager(new ClientIdentity(own.key(), own.chain()));
+            }
             if (material.insecureSkipVerify()) {
                 client.trustManager(InsecureTrustManagerFactory.INSTANCE);
                 client.endpointIdentificationAlgorithm(null);
-            } else if (!material.serverAuthorities().isEmpty()) {
-                client.trustManager(material.serverAuthorities());
+            } else if (material.serverAuthorities().isEmpty()) {
+                client.trustManager(ServerTrust.ofJava());
+            } else {
+                client.trustManager(ServerTrust.of(material.serverAuthorities()));
             }
             return new Contexts(material, finish(client), finish(server));
-        } catch (SSLException e) {
+        } catch (IOException e) {
             throw new GeneralSecurityException(e.getMessage(), e);
         }
     }

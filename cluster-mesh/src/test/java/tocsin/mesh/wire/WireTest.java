@@ -391,4 +391,36 @@ final class WireTest {
         channel.runScheduledPendingTasks();
         return channel.isOpen();
     }
+
+    @Test
+    void aServerNameMayHaveAnUnderscore() throws Exception {
+        Material own = material("member", "dns:localhost", "dns:my_member");
+        String b = member("b", "x", new Certificates(() -> own));
+        assertThat(
+                        ask(
+                                wire("a", "x", new Certificates(() -> expecting("my_member", own))),
+                                b,
+                                "echo",
+                                "1"))
+                .isEqualTo("b heard 1");
+        assertThat(
+                        failure(
+                                wire("c", "x", new Certificates(() -> expecting("my_other", own))),
+                                b,
+                                "echo"))
+                .hasStackTraceContaining("my_other");
+    }
+
+    private static Material expecting(String serverName, Material of) {
+        return new Material(
+                of.server(),
+                of.client(),
+                of.clientAuthorities(),
+                of.serverAuthorities(),
+                of.asked(),
+                of.verified(),
+                of.allowedNames(),
+                Optional.of(serverName),
+                false);
+    }
 }

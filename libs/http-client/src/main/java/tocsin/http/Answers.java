@@ -8,6 +8,7 @@ import tocsin.notify.Delivery.TryLater;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -73,14 +74,21 @@ public final class Answers {
                     new TryLater(
                             Duration.ZERO,
                             Reason.CONTEXT_DEADLINE_EXCEEDED,
-                            "timed out waiting for the response",
+                            trouble instanceof Exchange.ResponseTimeoutException
+                                    ? "timed out waiting for the response"
+                                    : "timed out: " + Failures.describe(trouble),
                             true);
             case SayableException redacted -> retry(String.valueOf(redacted.getMessage()));
             case ConnectException e -> retry(redacted(what, e));
+            case NoRouteToHostException e -> retry(redacted(what, e));
             case UnknownHostException e -> retry(redacted(what, e));
             case SSLException e -> retry(redacted(what, e));
             default ->
-                    new TryLater(Duration.ZERO, Reason.OTHER, "Post \"<redacted>\": " + what, true);
+                    new TryLater(
+                            Duration.ZERO,
+                            Reason.OTHER,
+                            "Post \"<redacted>\": " + Failures.describe(trouble),
+                            true);
         };
     }
 

@@ -3,11 +3,12 @@ package tocsin.http;
 import org.eclipse.jetty.client.BytesRequestContent;
 import org.eclipse.jetty.client.Connection;
 import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Origin;
+import org.eclipse.jetty.client.ProxyConfiguration;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
 import org.eclipse.jetty.client.RetryableRequestException;
-import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -20,7 +21,6 @@ import tocsin.memory.MemoryPool;
 import tocsin.url.WebUrl;
 
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -168,8 +169,13 @@ final class Exchange implements Response.Listener {
                 Throwable failure = e.getCause() == null ? e : e.getCause();
                 if (exchange.wasNotProcessed(failure)) {
                     if (attempt >= MAX_ATTEMPTS) {
+                        String server =
+                                proxy(client, request.url())
+                                        .map(proxy -> "the server or the proxy " + proxy.asString())
+                                        .orElse("the server");
                         throw new SayableException(
-                                "the server closed "
+                                server
+                                        + " closed "
                                         + attempt
                                         + " connections without processing the request",
                                 failure);
@@ -177,10 +183,24 @@ final class Exchange implements Response.Listener {
                 } else if (mayRepeat && exchange.lostConnection(failure)) {
                     mayRepeat = false;
                 } else {
-                    throw io(failure);
+                    throw exchange.translate(client, request.url(), failure);
                 }
             }
         }
+    }
+
+    private IOException translate(HttpClient client, URI url, Throwable failure) {
+        return proxy(client, url)
+                .filter(_ -> connection == null)
+                .map(proxy -> Failures.ofProxy(proxy, failure))
+                .orElseGet(() -> Failures.of(failure));
+    }
+
+    private static Optional<Origin.Address> proxy(HttpClient client, URI url) {
+        Request request = request(client, url);
+        var origin = new Origin(request.getScheme(), request.getHost(), request.getPort());
+        return Optional.ofNullable(client.getProxyConfiguration().match(origin))
+                .map(ProxyConfiguration.Proxy::getAddress);
     }
 
     /// Whether the server ended the connection before the request was written, or said that it did
@@ -216,7 +236,10 @@ final class Exchange implements Response.Listener {
         if (rawRequest.body().length > 0) {
             request.body(new BytesRequestContent(rawRequest.body()));
         }
-        request.onRequestBegin(begun -> connection = begun.getConnection());
+        request.onRequestBegin(begun -> {
+            connection = begun.getConnection();
+            ExclusiveConnections.allowSilence(begun.getConnection(), rawRequest.idle());
+        });
         request.onRequestHeaders(_ -> writing = true);
         request.onRequestCommit(_ -> committed = true);
         request.send(this);
@@ -304,31 +327,11 @@ final class Exchange implements Response.Listener {
                             response.getStatus(),
                             response.getHeaders(),
                             body.toByteArray(),
-                            whole ? null : io(failure),
+                            whole ? null : Failures.of(failure),
                             full,
                             credentials));
         } else {
             done.completeExceptionally(result.getFailure());
         }
-    }
-
-    private static IOException io(Throwable failure) {
-        return switch (failure) {
-            case TimeoutException late -> {
-                var timeout = new ResponseTimeoutException();
-                timeout.initCause(late);
-                yield timeout;
-            }
-            case ClosedChannelException _, EOFException _ -> {
-                // Their messages are empty, or describe Jetty's objects.
-                var closed = new EOFException("the server closed the connection");
-                closed.initCause(failure);
-                yield closed;
-            }
-            case IOException io -> io;
-            case HttpException bad ->
-                    new SayableException("invalid HTTP response: " + bad.getReason(), failure);
-            default -> new SayableException(failure.getClass().getSimpleName(), failure);
-        };
     }
 }

@@ -5,6 +5,8 @@ import org.eclipse.jetty.client.Destination;
 import org.eclipse.jetty.client.DuplexConnectionPool;
 import org.eclipse.jetty.client.transport.HttpConnection;
 import org.eclipse.jetty.client.transport.internal.HttpConnectionOverHTTP;
+import org.eclipse.jetty.http2.HTTP2Session;
+import org.eclipse.jetty.http2.client.transport.internal.HttpConnectionOverHTTP2;
 
 import java.time.Duration;
 
@@ -30,6 +32,22 @@ final class ExclusiveConnections extends DuplexConnectionPool {
         } else {
             super.tryCreate(false);
         }
+    }
+
+    /// Keeps a connection open while its request waits for data. Over HTTP/2, Jetty applies the
+    /// request's idle timeout only to the stream, and the client's to the connection.
+    static void allowSilence(Connection connection, Duration silence) {
+        if (connection instanceof HttpConnectionOverHTTP2 http2
+                && http2.getSession() instanceof HTTP2Session session) {
+            long usual = http2.getHttpClient().getIdleTimeout();
+            session.getEndPoint().setIdleTimeout(usual + silence.toMillis());
+        }
+    }
+
+    @Override
+    public boolean release(Connection connection) {
+        allowSilence(connection, Duration.ZERO);
+        return super.release(connection);
     }
 
     /// Closes a connection that failed, and the idle ones to the same server. They usually share

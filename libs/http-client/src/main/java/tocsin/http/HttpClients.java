@@ -27,6 +27,7 @@ import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
+import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -40,12 +41,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.StandardConstants;
 
 /// Builds Jetty clients that check each resolved address against [Destinations].
 final class HttpClients {
+    /// Closes a connection that carries no request. See [ExclusiveConnections#allowSilence].
     private static final Duration IDLE = Duration.ofSeconds(60);
+
     private static final int CONNECTIONS_PER_DESTINATION = 512;
     private static final int QUEUED_PER_DESTINATION = 50_000;
     private static final int SOCKS_PORT = 1080;
@@ -77,7 +82,7 @@ final class HttpClients {
     /// Creates and starts a client.
     HttpClient start() throws IOException {
         try {
-            var connector = new ClientConnector();
+            var connector = new EarlyResponseConnector();
             connector.setSelectors(1);
             connector.setSslContextFactory(tls());
             connector.setConnectTimeout(network.rules().limits().connect());
@@ -132,7 +137,7 @@ final class HttpClients {
         Tls tls = settings.tls();
         var factory = new NamedTls(tls.serverName());
         factory.setSNIProvider((engine, _) ->
-                TlsContexts.serverNames(Objects.requireNonNullElse(engine.getPeerHost(), "")));
+                serverNames(Objects.requireNonNullElse(engine.getPeerHost(), ""), tls));
         factory.setSslContext(TlsContexts.of(tls, network.rules().environment()));
         // Jetty would also exclude the CBC suites, which Java and Go offer last.
         factory.setExcludeCipherSuites();
@@ -144,6 +149,17 @@ final class HttpClients {
             factory.setIncludeProtocols(tls.versions().toArray(String[]::new));
         }
         return factory;
+    }
+
+    /// A name with an underscore is sent only if the certificate must match it, because servers
+    /// that are written in Java end a handshake that has one.
+    private static List<SNIServerName> serverNames(String host, Tls tls) {
+        if (!host.contains("_") || tls.insecureSkipVerify()) {
+            return TlsContexts.serverNames(host);
+        }
+        byte[] name =
+                IDN.toASCII(host.replaceFirst("\\.$", "")).getBytes(StandardCharsets.US_ASCII);
+        return List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, name) {});
     }
 
     /// Verifies `server_name`, if set, instead of the URL's host.

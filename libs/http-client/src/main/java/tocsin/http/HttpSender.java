@@ -64,6 +64,7 @@ public final class HttpSender {
     private final LiveClient client;
     private final MemoryPool responseMemory;
     private final Optional<OAuth2Tokens> tokens;
+    private final Optional<RequestSigner.Session> signing;
 
     /// The timeout for requests that set none. It doubles after each timeout, because a slow
     /// receiver may have accepted the notification and would otherwise get it repeatedly.
@@ -100,6 +101,15 @@ public final class HttpSender {
         this.tokens =
                 settings.authorization() instanceof Authorization.OAuth2(OAuth2Settings oauth2)
                         ? Optional.of(new OAuth2Tokens(oauth2, Optional.empty(), network))
+                        : Optional.empty();
+        this.signing =
+                settings.authorization() instanceof Authorization.Signed(RequestSigner signer)
+                        ? Optional.of(
+                                signer.open(
+                                        new HttpSender(
+                                                HttpSettings.DEFAULT.with(settings.proxy()),
+                                                network),
+                                        network.rules()))
                         : Optional.empty();
         client.checkTls();
     }
@@ -292,19 +302,21 @@ public final class HttpSender {
     private Exchange.Raw execute(Hop hop, Policy policy) throws IOException, InterruptedException {
         Request request = hop.request();
         URI url = checked(request.url());
-        return Exchange.run(
-                client.get(),
-                new Exchange.RawRequest(
-                        request.method(),
-                        WebUrl.withoutLogin(url),
-                        request.body(),
-                        headers(request, url, hop.trusted()),
-                        policy.total(),
-                        policy.idle(),
-                        request.method().equals("GET") || policy.purpose() == Purpose.QUERY),
-                network.rules().limits().answerBytes(),
-                responseMemory,
-                policy.sink());
+        try (LiveClient.Lease lease = client.acquire()) {
+            return Exchange.run(
+                    lease.client(),
+                    new Exchange.RawRequest(
+                            request.method(),
+                            WebUrl.withoutLogin(url),
+                            request.body(),
+                            headers(request, url, hop.trusted()),
+                            policy.total(),
+                            policy.idle(),
+                            request.method().equals("GET") || policy.purpose() == Purpose.QUERY),
+                    network.rules().limits().answerBytes(),
+                    responseMemory,
+                    policy.sink());
+        }
     }
 
     private static URI checked(URI url) throws UnsendableException {
@@ -341,6 +353,9 @@ public final class HttpSender {
             throws IOException, InterruptedException {
         var fields = new ArrayList<HttpField>();
         fields.add(header("User-Agent", network.rules().userAgent()));
+        if (network.isForTeams()) {
+            fields.add(header(TenantHeader.TEAM_RECEIVER, "true"));
+        }
         for (Map.Entry<String, String> each : request.headers().entrySet()) {
             if (trusted || !CREDENTIAL_HEADERS.contains(each.getKey().toLowerCase(Locale.ROOT))) {
                 fields.add(header(each.getKey(), each.getValue()));
@@ -349,7 +364,12 @@ public final class HttpSender {
         if (!trusted) {
             return fields;
         }
-        if (request.headers().keySet().stream().noneMatch("Authorization"::equalsIgnoreCase)) {
+        if (signing.isPresent()) {
+            for (Map.Entry<String, String> each : signing.get().headers(request).entrySet()) {
+                fields.add(header(each.getKey(), each.getValue()));
+            }
+        } else if (request.headers().keySet().stream()
+                .noneMatch("Authorization"::equalsIgnoreCase)) {
             Optional<String> authorization = authorization(url);
             if (authorization.isPresent()) {
                 fields.add(header("Authorization", authorization.get()));
@@ -383,6 +403,7 @@ public final class HttpSender {
 
     private Optional<String> authorization(URI url) throws IOException, InterruptedException {
         return switch (settings.authorization()) {
+            case Authorization.Signed _ -> Optional.empty();
             case Authorization.None() -> WebUrl.login(url).map(HttpSender::basicFromUrl);
             case Authorization.Basic(Secret user, Secret password) ->
                     Optional.of(basic(user.reveal() + ":" + password.reveal()));

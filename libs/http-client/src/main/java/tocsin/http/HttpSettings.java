@@ -44,7 +44,7 @@ public record HttpSettings(
         headers.values().forEach(secrets::addAll);
         proxy.connectHeaders().values().forEach(secrets::addAll);
         switch (authorization) {
-            case Authorization.None() -> {}
+            case Authorization.None _, Authorization.Signed _ -> {}
             case Authorization.Basic(Secret _, Secret password) -> secrets.add(password);
             case Authorization.Token(String _, Secret credentials) -> secrets.add(credentials);
             case Authorization.OAuth2(OAuth2Settings settings) -> {
@@ -69,6 +69,9 @@ public record HttpSettings(
 
         /// A token from an OAuth 2 server.
         record OAuth2(OAuth2Settings settings) implements Authorization {}
+
+        /// The identity of a cloud provider.
+        record Signed(RequestSigner signer) implements Authorization {}
     }
 
     /// Proxy settings.

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.lang.ref.Cleaner;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// A sender's lease on a shared client. It is acquired on the first request, replaced when the TLS
@@ -17,24 +17,52 @@ final class LiveClient {
     private static final Cleaner CLEANER = Cleaner.create();
     private static final Executor STOPS =
             task -> Thread.ofVirtual().name("http-out-stop").start(task);
-    private static final long GRACE_SECONDS = 120;
 
     private final HttpSettings settings;
     private final Network network;
-    private final AtomicReference<@Nullable Started> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable Lease> current = new AtomicReference<>();
 
-    private record Started(HttpClient client, Network.ClientKey key) {}
+    /// A client that runs until the sender and each of its requests have closed the lease.
+    static final class Lease implements AutoCloseable {
+        private final Network network;
+        private final Network.ClientKey key;
+        private final HttpClient client;
+        private final AtomicInteger users = new AtomicInteger(1);
+
+        private Lease(Network network, Network.ClientKey key, HttpSettings settings)
+                throws IOException {
+            this.network = network;
+            this.key = key;
+            this.client = network.lease(key, settings);
+        }
+
+        HttpClient client() {
+            return client;
+        }
+
+        /// Adds a user, unless the last one has left.
+        private boolean retain() {
+            return users.updateAndGet(count -> count == 0 ? 0 : count + 1) > 0;
+        }
+
+        @Override
+        public void close() {
+            if (users.decrementAndGet() == 0) {
+                STOPS.execute(() -> network.release(key));
+            }
+        }
+    }
 
     LiveClient(HttpSettings settings, Network network) {
         this.settings = settings;
         this.network = network;
-        AtomicReference<@Nullable Started> held = current;
+        AtomicReference<@Nullable Lease> held = current;
         CLEANER.register(
                 this,
                 () -> {
-                    Started last = held.get();
+                    Lease last = held.get();
                     if (last != null) {
-                        STOPS.execute(() -> network.release(last.key()));
+                        last.close();
                     }
                 });
     }
@@ -50,31 +78,22 @@ final class LiveClient {
         }
     }
 
-    /// The client for the current TLS files and destination rules.
-    HttpClient get() throws IOException {
+    /// Leases the client for the current TLS files and destination rules, for one request.
+    Lease acquire() throws IOException {
         Network.ClientKey key = network.key(settings);
-        Started seen = current.get();
-        if (seen != null && seen.key().equals(key)) {
-            return seen.client();
+        Lease seen = current.get();
+        if (seen != null && seen.key.equals(key) && seen.retain()) {
+            return seen;
         }
-        var fresh = new Started(network.lease(key, settings), key);
-        if (!current.compareAndSet(seen, fresh)) {
-            network.release(key); // another thread replaced it first
-            return get();
+        var fresh = new Lease(network, key, settings);
+        var _ = fresh.retain();
+        if (current.compareAndSet(seen, fresh)) {
+            if (seen != null) {
+                seen.close();
+            }
+        } else {
+            fresh.close(); // Another thread replaced it first, so only the request holds it.
         }
-        if (seen != null) {
-            retire(seen);
-        }
-        return fresh.client();
-    }
-
-    /// Releases the old client after its requests have had time to finish.
-    private void retire(Started old) {
-        old.client()
-                .getScheduler()
-                .schedule(
-                        () -> STOPS.execute(() -> network.release(old.key())),
-                        GRACE_SECONDS,
-                        TimeUnit.SECONDS);
+        return fresh;
     }
 }

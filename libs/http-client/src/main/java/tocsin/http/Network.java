@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The destination rules, limits, clients and threads that HTTP senders share.
@@ -25,12 +27,13 @@ public final class Network implements AutoCloseable {
 
     private final Rules rules;
     private final boolean used;
-    private volatile Destinations destinations;
+    private final boolean forTeams;
+    private final AtomicReference<Destinations> destinations;
     private final QueuedThreadPool threads;
     private final Scheduler scheduler;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Map<ClientKey, Shared> clients = new HashMap<>();
-    private final ByteBufferPool buffers = new ArrayByteBufferPool();
+    private final ReentrantLock lock;
+    private final Map<ClientKey, Shared> clients;
+    private final ByteBufferPool buffers;
 
     /// Settings for all senders.
     ///
@@ -67,12 +70,38 @@ public final class Network implements AutoCloseable {
     private Network(Rules rules, boolean used) {
         this.rules = rules;
         this.used = used;
-        this.destinations = rules.destinations();
+        this.forTeams = false;
+        this.destinations = new AtomicReference<>(rules.destinations());
+        this.lock = new ReentrantLock();
+        this.clients = new HashMap<>();
+        this.buffers = new ArrayByteBufferPool();
         this.threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
         threads.setName("http-out");
         threads.setDaemon(true);
         threads.setReservedThreads(0);
         this.scheduler = new ScheduledExecutorScheduler("http-out-timer", true);
+    }
+
+    private Network(Network shared) {
+        this.rules = shared.rules;
+        this.used = shared.used;
+        this.forTeams = true;
+        this.destinations = shared.destinations;
+        this.lock = shared.lock;
+        this.clients = shared.clients;
+        this.buffers = shared.buffers;
+        this.threads = shared.threads;
+        this.scheduler = shared.scheduler;
+    }
+
+    /// A view of this network for the receivers of teams. Its requests have a header by which
+    /// members refuse them. It need not be closed.
+    public Network forTeams() {
+        return new Network(this);
+    }
+
+    boolean isForTeams() {
+        return forTeams;
     }
 
     /// Creates a network for checking a configuration offline. TLS files need not exist.
@@ -96,13 +125,13 @@ public final class Network implements AutoCloseable {
 
     /// The current destination rules.
     public Destinations destinations() {
-        return destinations;
+        return Objects.requireNonNull(destinations.get());
     }
 
     /// Replaces the destination rules. Later requests do not use connections that were opened under
     /// other rules.
     public void use(Destinations newDestinations) {
-        destinations = newDestinations;
+        destinations.set(newDestinations);
     }
 
     QueuedThreadPool threads() {
@@ -138,7 +167,7 @@ public final class Network implements AutoCloseable {
                 TlsFiles.of(settings.tls()),
                 settings.http2(),
                 settings.proxy(),
-                destinations);
+                destinations());
     }
 
     /// A client, and how many senders use it.

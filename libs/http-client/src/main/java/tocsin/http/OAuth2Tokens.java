@@ -10,6 +10,7 @@ import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.OAuth2Settings.Grant;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ public final class OAuth2Tokens {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Duration MARGIN = Duration.ofSeconds(10);
     private static final Duration MAX_LIFETIME = Duration.ofDays(30);
-    private static final String JWT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
+    static final String JWT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
     private final OAuth2Settings settings;
     private final Network network;
@@ -182,22 +183,22 @@ public final class OAuth2Tokens {
 
     private Answer post(Map<String, String> form, Map<String, String> headers)
             throws IOException, InterruptedException {
+        return sender.send(request(settings.tokenUrl(), form, headers));
+    }
+
+    static HttpSender.Request request(
+            URI url, Map<String, String> form, Map<String, String> headers) {
         String body =
                 form.entrySet().stream()
                         .map(each -> encoded(each.getKey()) + "=" + encoded(each.getValue()))
                         .collect(Collectors.joining("&"));
         Map<String, String> all = new HashMap<>(headers);
         all.put("Content-Type", "application/x-www-form-urlencoded");
-        return sender.send(
-                new HttpSender.Request(
-                        "POST",
-                        settings.tokenUrl(),
-                        body.getBytes(StandardCharsets.UTF_8),
-                        all,
-                        Duration.ZERO));
+        return new HttpSender.Request(
+                "POST", url, body.getBytes(StandardCharsets.UTF_8), all, Duration.ZERO);
     }
 
-    private static String encoded(String text) {
+    static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
@@ -211,7 +212,7 @@ public final class OAuth2Tokens {
         return token.isEmpty() ? fields.getOrDefault("id_token", "") : token;
     }
 
-    private static IssuedToken read(String body, Instant now) throws IOException {
+    static IssuedToken read(String body, Instant now) throws IOException {
         Map<String, String> fields = fields(body);
         String token = tokenOf(fields);
         if (token.isEmpty()) {
@@ -242,7 +243,7 @@ public final class OAuth2Tokens {
         }
     }
 
-    private static Map<String, String> jsonFields(String text) throws IOException {
+    static Map<String, String> jsonFields(String text) throws IOException {
         Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(text)) {
             json.nextToken();

@@ -1,19 +1,16 @@
 package tocsin.http;
 
-import org.jspecify.annotations.Nullable;
+import tocsin.tls.internal.ServerTrust;
 
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Trusts a server if Java's trust store or the [SystemCertificates] do. Those are read only when
@@ -27,27 +24,8 @@ final class SystemTrust extends X509ExtendedTrustManager {
     }
 
     SystemTrust(Map<String, String> environment) throws GeneralSecurityException {
-        this.java = manager(null);
+        this.java = ServerTrust.ofJava();
         this.environment = environment;
-    }
-
-    /// Trusts exactly these authorities.
-    static X509ExtendedTrustManager trusting(Collection<X509Certificate> authorities)
-            throws IOException, GeneralSecurityException {
-        KeyStore store = TlsContexts.emptyStore();
-        int index = 0;
-        for (X509Certificate each : authorities) {
-            store.setCertificateEntry("ca" + index++, each);
-        }
-        return manager(store);
-    }
-
-    /// Without a store, it trusts what Java does.
-    private static X509ExtendedTrustManager manager(@Nullable KeyStore store)
-            throws GeneralSecurityException {
-        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
     private void check(Check check) throws CertificateException {
@@ -69,7 +47,7 @@ final class SystemTrust extends X509ExtendedTrustManager {
         }
         X509ExtendedTrustManager system;
         try {
-            system = trusting(authorities);
+            system = ServerTrust.of(authorities);
         } catch (IOException | GeneralSecurityException e) {
             throw new CertificateException("cannot use the system's CA certificates", e);
         }

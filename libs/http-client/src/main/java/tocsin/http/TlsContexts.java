@@ -2,6 +2,10 @@ package tocsin.http;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.tls.internal.ClientIdentity;
+import tocsin.tls.internal.ServerTrust;
+import tocsin.tls.internal.UnreadableCertificate;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.IDN;
@@ -9,17 +13,15 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
@@ -29,7 +31,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Builds TLS contexts from PEM.
 public final class TlsContexts {
-    private static final char[] NO_PASSWORD = {};
+
     private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
     private static final String END = "-----END CERTIFICATE-----";
 
@@ -60,14 +62,8 @@ public final class TlsContexts {
         if (tls.certificate().isEmpty() || tls.key().isEmpty()) {
             return null;
         }
-        KeyStore store = emptyStore();
-        Certificate[] chain =
-                Pem.of(tls.certificate().get()).certificates().toArray(Certificate[]::new);
-        store.setKeyEntry("client", Pem.of(tls.key().get()).privateKey(), NO_PASSWORD, chain);
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(store, NO_PASSWORD);
-        return factory.getKeyManagers();
+        List<X509Certificate> chain = Pem.of(tls.certificate().get()).certificates();
+        return new KeyManager[] {new ClientIdentity(Pem.of(tls.key().get()).privateKey(), chain)};
     }
 
     private static TrustManager trust(Tls tls, Map<String, String> environment)
@@ -82,7 +78,7 @@ public final class TlsContexts {
         if (authorities.isEmpty()) {
             throw new GeneralSecurityException("no certificate in the CA's PEM");
         }
-        return SystemTrust.trusting(authorities);
+        return ServerTrust.of(authorities);
     }
 
     /// Reads a CA bundle. Like Go, it skips invalid certificates if there is a valid one.
@@ -117,12 +113,6 @@ public final class TlsContexts {
         }
     }
 
-    static KeyStore emptyStore() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, NO_PASSWORD);
-        return store;
-    }
-
     /// Parses the certificates in PEM text, skipping other blocks.
     ///
     /// @throws GeneralSecurityException if a certificate is invalid
@@ -136,7 +126,11 @@ public final class TlsContexts {
             }
             String block = pem.substring(from, end + END.length());
             var bytes = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
-            certificates.add((X509Certificate) factory.generateCertificate(bytes));
+            try {
+                certificates.add((X509Certificate) factory.generateCertificate(bytes));
+            } catch (CertificateParsingException e) {
+                throw new CertificateException(UnreadableCertificate.explain(e).orElseThrow(), e);
+            }
         }
         return List.copyOf(certificates);
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.ScriptedServer.Action;
 import tocsin.notify.Delivery;
+import tocsin.testkit.Await;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -60,15 +61,17 @@ final class ConnectionsTest {
     }
 
     private HttpSender sender(boolean http2) {
-        return new HttpSender(
-                new HttpSettings(
-                        new HttpSettings.Authorization.None(),
-                        Tls.DEFAULT,
-                        true,
-                        http2,
-                        HttpSettings.Proxy.NONE,
-                        Map.of()),
-                network);
+        return new HttpSender(settings(http2), network);
+    }
+
+    private static HttpSettings settings(boolean http2) {
+        return new HttpSettings(
+                new HttpSettings.Authorization.None(),
+                Tls.DEFAULT,
+                true,
+                http2,
+                HttpSettings.Proxy.NONE,
+                Map.of());
     }
 
     private static HttpSender.Request page(ScriptedServer server, String body, Duration timeout) {
@@ -228,5 +231,44 @@ final class ConnectionsTest {
             server.offerOnly("TLSv1.2", "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA");
             assertThat(sender(false).send(page(server, "page", LONG)).status()).isEqualTo(200);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRequestOutlastsTheIdleLimitOfItsConnection(boolean http2) throws Exception {
+        try (var server =
+                        new ScriptedServer(
+                                tls,
+                                (_, request) -> {
+                                    Thread.sleep(request == 0 ? 4_000 : 0);
+                                    return Action.RESPOND;
+                                });
+                var lease = new LiveClient(settings(http2), network).acquire()) {
+            lease.client().setIdleTimeout(1_500);
+            assertThat(sender(http2).send(page(server, "slow", LONG)).status()).isEqualTo(200);
+            assertThat(server.processed()).containsExactly("slow");
+            Await.until(
+                    "the idle connection is closed",
+                    () ->
+                            lease.client()
+                                    .getDestinations()
+                                    .getFirst()
+                                    .getConnectionPool()
+                                    .isEmpty());
+        }
+    }
+
+    @Test
+    void aReplacedClientRunsUntilItsLastRequestEnds() throws Exception {
+        var live = new LiveClient(HttpSettings.DEFAULT, network);
+        LiveClient.Lease request = live.acquire();
+        network.use(new Destinations(List.of(), List.of(Cidr.parse("192.0.2.0/24"))));
+        try (var next = live.acquire()) {
+            assertThat(next.client()).isNotSameAs(request.client());
+        }
+        assertThat(request.client().isStarted()).isTrue();
+        request.close();
+        Await.until("the old client stops", request.client()::isStopped);
+        assertThat(network.clients()).isEqualTo(1);
     }
 }

@@ -2,6 +2,7 @@ package tocsin.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -516,5 +518,58 @@ final class HttpSenderTest {
                     .hasSize(1);
         }
         assertThat(pool.used()).isZero();
+    }
+
+    private String error(String yaml, String url) {
+        IOException failure = catchThrowableOfType(IOException.class, () -> send(yaml, url));
+        return Answers.trouble(failure).toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401,Unauthorized", "403,Forbidden", "407,Proxy Authentication Required"})
+    void aProxysRefusalHasItsStatus(int status, String reason) throws IOException {
+        try (var proxy = new Sink(Sink.text(status, ""))) {
+            String url = proxy.url().replace("//", "//me:hunter2@");
+            assertThat(error("{proxy_url: '" + url + "'}", "https://elsewhere.invalid/hunter3"))
+                    .contains(
+                            "the proxy "
+                                    + URI.create(proxy.url()).getAuthority()
+                                    + " refused CONNECT with status "
+                                    + status
+                                    + " "
+                                    + reason)
+                    .doesNotContain("hunter");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http,http", "http,https", "socks5,https"})
+    void aProxyThatIsDownIsNamed(String proxyScheme, String scheme) throws IOException {
+        try (var notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            String proxy = "127.0.0.1:" + notListening.getLocalPort();
+            assertThat(
+                            error(
+                                    "{proxy_url: '" + proxyScheme + "://" + proxy + "'}",
+                                    scheme + "://elsewhere.invalid/"))
+                    .contains("cannot connect to the proxy " + proxy + ": Connection refused");
+        }
+    }
+
+    @Test
+    void anErrorSaysWhatHappenedUnlessThatMayShowTheUrl() throws IOException {
+        try (var sink = new Sink(Sink.reset())) {
+            assertThat(error("{}", sink.url()))
+                    .containsAnyOf("the server closed the connection", "Connection reset");
+        }
+        assertThat(Failures.describe(new IOException("cancel_stream_error/hunter2")))
+                .isEqualTo("HTTP/2 cancel_stream_error");
+        assertThat(
+                        Failures.describe(
+                                new IOException("POST /hunter2", new IOException("Broken pipe"))))
+                .isEqualTo("Broken pipe");
+        assertThat(Failures.describe(new IOException("bad token hunter2")))
+                .contains("IOException", "hidden")
+                .doesNotContain("hunter2");
     }
 }

@@ -15,7 +15,7 @@ final class NetworkTest {
         try (var sink = new Sink(Sink.text(200, ""))) {
             var network = new Network(TestNetworks.NETWORK.rules());
             var live = new LiveClient(HttpSettings.DEFAULT, network);
-            HttpClient client = live.get();
+            HttpClient client = live.acquire().client();
             assertThat(client.GET(sink.url()).getStatus()).isEqualTo(200);
             network.close();
             assertThat(client.isStopped()).isTrue();
@@ -31,12 +31,12 @@ final class NetworkTest {
                 Authorization own = new Authorization.Token("Bearer", Secret.of("secret " + i));
                 senders.add(new LiveClient(HttpSettings.DEFAULT.with(own), network));
             }
-            HttpClient first = senders.getFirst().get();
+            HttpClient first = senders.getFirst().acquire().client();
             for (LiveClient sender : senders) {
-                assertThat(sender.get()).isSameAs(first);
+                assertThat(sender.acquire().client()).isSameAs(first);
             }
             var direct = new LiveClient(withoutHttp2(), network);
-            assertThat(direct.get()).isNotSameAs(first);
+            assertThat(direct.acquire().client()).isNotSameAs(first);
             assertThat(network.clients()).isEqualTo(2);
         }
     }

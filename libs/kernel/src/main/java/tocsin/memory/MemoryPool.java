@@ -106,7 +106,8 @@ public final class MemoryPool {
         return fits(usedBy(owner), bytes, admission);
     }
 
-    private boolean fits(long held, long bytes, Admission admission) {
+    /// Whether an owner that holds `held` bytes may grow by this many.
+    public boolean fits(long held, long bytes, Admission admission) {
         return bytes <= 0 || held + bytes <= admission.ownerRatio * (available(admission) - bytes);
     }
 

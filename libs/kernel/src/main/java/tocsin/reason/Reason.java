@@ -31,7 +31,7 @@ public enum Reason {
     WRITE_REFUSED("with refused writes"),
     /// A write request was unreadable, or could not be stored.
     WRITE_FAILED("with failed writes"),
-    /// An alert keeps its state because samples are overdue.
+    /// The resolution of an alert waits because samples are overdue.
     SAMPLES_LATE("held for late samples"),
     /// A window is too short for the interval of its samples.
     WINDOW_TOO_SHORT("with a short window"),
@@ -53,6 +53,20 @@ public enum Reason {
     RELOAD_FAILED("not loaded"),
     /// A rule file has errors and is quarantined.
     FILE_QUARANTINED("quarantined"),
+    /// The upload of a rule's group was refused.
+    UPLOAD_REJECTED("in a rejected upload"),
+    /// A change of the configuration removed the rule.
+    RULE_REMOVED("removed"),
+    /// The text of a rule has a mistake that `check rules` reports.
+    RULE_MISTAKE("with a mistake"),
+    /// The condition is true, but the group reads an earlier time.
+    QUERY_OFFSET("behind a query offset"),
+    /// Samples arrive with timestamps that are too old for the rule to read them.
+    SAMPLES_BEHIND("with old timestamps"),
+    /// The condition was true in a backlog that was too old for a rewind.
+    BACKLOG_NOT_EVALUATED("in a backlog that was not evaluated"),
+    /// A label keeps changing, and each change restarts the `for` timer.
+    LABEL_CHANGING("with a changing label"),
     /// Members have different rule files or routing.
     CONFIG_DIFFERS("with differing configurations"),
     /// The evaluation of a rule failed.
@@ -143,6 +157,10 @@ public enum Reason {
     SHADOW_WAITING("waiting in shadow mode"),
     /// The notification was sent, but `max_alerts` left the alert out.
     TRUNCATED("left out by max_alerts"),
+    /// The provider accepted a message or a call, and then could not deliver it.
+    NOT_DELIVERED("not delivered"),
+    /// A phone rang, and nobody answered.
+    NOT_ANSWERED("not answered"),
     /// The receiver accepted the notification.
     SENT("sent"),
     /// The receiver accepted a resolved notification.

@@ -13,6 +13,9 @@ public final class TenantHeader {
     /// The header's name.
     public static final String NAME = "X-Scope-OrgID";
 
+    /// Marks the requests of the receivers that teams configure.
+    public static final String TEAM_RECEIVER = "X-Tocsin-Team-Receiver";
+
     /// What those servers accept. It excludes `|`, with which one name would stand for several.
     private static final String VALID = "[a-zA-Z0-9!_.*'()-]{1,150}";
 
