@@ -5,6 +5,7 @@ import tocsin.gotemplate.parse.Tree;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Quotes;
 import tocsin.gotemplate.value.Value;
+import tocsin.metering.internal.Pacing;
 import tocsin.metering.internal.RequestMemory;
 
 import java.util.List;
@@ -20,10 +21,12 @@ final class Run {
     private static final long OUTPUT_CHAR_BYTES = 6;
 
     private static final long VALUE_BYTES = 48;
+    private static final long PACED_STEPS = 256;
 
     private final Limits limits;
     private final StringBuilder out = new StringBuilder();
     private long steps;
+    private long pacedSteps;
     private long made;
     private int chargedOutput;
     private Tree tree;
@@ -53,6 +56,12 @@ final class Run {
         steps += more;
         if (steps > limits.steps()) {
             throw failure("exceeded the limit of " + limits.steps() + " steps");
+        }
+        if (steps - pacedSteps >= PACED_STEPS) {
+            if (!Pacing.spend(steps - pacedSteps)) {
+                throw failure("takes too many steps for a route label or an address");
+            }
+            pacedSteps = steps;
         }
     }
 

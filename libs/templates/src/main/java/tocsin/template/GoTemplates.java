@@ -48,7 +48,20 @@ public final class GoTemplates implements Templates {
     /// The default templates and those of files, in this order.
     public static GoTemplates load(List<Path> files, InstantSource clock, Limits limits)
             throws TemplateException {
-        Functions functions = Functions.BUILT_IN.with(AlertFunctions.all(clock));
+        return load(files, Functions.BUILT_IN.with(AlertFunctions.all(clock)), limits);
+    }
+
+    /// The default templates, with the functions that Mimir gives to a tenant.
+    public static GoTemplates ofTenant(String tenant, InstantSource clock, Limits limits)
+            throws TemplateException {
+        return load(
+                List.of(),
+                Functions.BUILT_IN.with(AlertFunctions.all(clock)).with(TenantFunctions.of(tenant)),
+                limits);
+    }
+
+    private static GoTemplates load(List<Path> files, Functions functions, Limits limits)
+            throws TemplateException {
         TemplateSet set = TemplateSet.of(functions);
         try {
             set = set.with("default.tmpl", resource("default.tmpl"));

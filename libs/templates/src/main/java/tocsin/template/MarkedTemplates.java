@@ -1,5 +1,7 @@
 package tocsin.template;
 
+import tocsin.metering.internal.Pacing;
+
 import java.util.Optional;
 
 /// Renders marked templates with Mustache, and all others as Go templates.
@@ -35,15 +37,26 @@ public final class MarkedTemplates implements Templates {
 
     @Override
     public String expandText(String template, TemplateData data) throws TemplateException {
-        return template.startsWith(MARK)
-                ? mustache.expandText(template.substring(MARK.length()), data)
-                : go.expandText(template, data);
+        return Pacing.inTurns(
+                owner(data),
+                () ->
+                        template.startsWith(MARK)
+                                ? mustache.expandText(template.substring(MARK.length()), data)
+                                : go.expandText(template, data));
     }
 
     @Override
     public String expandHtml(String template, TemplateData data) throws TemplateException {
-        return template.startsWith(MARK)
-                ? mustache.expandHtml(template.substring(MARK.length()), data)
-                : go.expandHtml(template, data);
+        return Pacing.inTurns(
+                owner(data),
+                () ->
+                        template.startsWith(MARK)
+                                ? mustache.expandHtml(template.substring(MARK.length()), data)
+                                : go.expandHtml(template, data));
+    }
+
+    /// The names of a team's receivers start with the team and a slash.
+    private static String owner(TemplateData data) {
+        return data.facts().receiver().split("/", 2)[0];
     }
 }

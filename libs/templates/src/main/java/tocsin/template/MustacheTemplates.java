@@ -9,6 +9,7 @@ import com.github.mustachejava.reflect.ReflectionObjectHandler;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.gotemplate.Limits;
+import tocsin.metering.internal.Pacing;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -159,6 +160,9 @@ public final class MustacheTemplates implements Templates {
             if (steps > limits.steps()) {
                 throw new MustacheException(
                         "the template takes more than " + limits.steps() + " steps");
+            }
+            if (!Pacing.spend(1)) {
+                throw new MustacheException("takes too many steps for a route label or an address");
             }
         }
 

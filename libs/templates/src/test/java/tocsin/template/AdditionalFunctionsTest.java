@@ -25,8 +25,12 @@ final class AdditionalFunctionsTest {
     @Test
     void everyFunctionHasACorrectExampleInTheManual() throws Exception {
         String manual = Files.readString(Path.of("../../docs/guides/templates.md"));
+        // A first cell in single quotes is a YAML value, and not the call of a function.
         var rows =
-                Pattern.compile("(?m)^\\| `(.+?)` \\| `(.+?)` ").matcher(manual).results().toList();
+                Pattern.compile("(?m)^\\| `(?!')(.+?)` \\| `(.+?)` ")
+                        .matcher(manual)
+                        .results()
+                        .toList();
         for (var row : rows) {
             assertThat(render(row.group(1), false)).as(row.group(1)).isEqualTo(row.group(2));
         }

@@ -7,19 +7,20 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.value.SampleBuffer;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /// `absent` and `absent_over_time`.
 final class Absence {
     private Absence() {}
 
-    static VectorNode instant(Expr.Call call, VectorNode argument) {
-        Shape shape = Shape.of(labels(call.argument(0)));
+    static VectorNode instant(Expr.Call call, VectorNode argument, List<String> hidden) {
+        Shape shape = Shape.of(labels(call.argument(0)).without(hidden));
         return (run, grid) -> where(shape, argument.vector(run, grid).present(run.budget()));
     }
 
-    static VectorNode overTime(Expr.Call call, RangeNode argument) {
-        Shape shape = Shape.of(labels(call.argument(0)));
+    static VectorNode overTime(Expr.Call call, RangeNode argument, List<String> hidden) {
+        Shape shape = Shape.of(labels(call.argument(0)).without(hidden));
         return (run, grid) -> {
             RangeNode.Ranges ranges = argument.ranges(run, grid);
             RangeNode.Place place = ranges.place();

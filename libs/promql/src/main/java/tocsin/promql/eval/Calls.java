@@ -77,7 +77,7 @@ final class Calls {
             case "vector" -> Scalars.asVector(scalar(call, 0));
             case "timestamp" -> timestamp(call);
             case "start_timestamp" -> startTimestamp(call);
-            case "absent" -> Absence.instant(call, argument(call, 0));
+            case "absent" -> Absence.instant(call, argument(call, 0), compiler.hidden());
             case "sort" -> Sorting.byValue(call, argument(call, 0), false);
             case "sort_desc" -> Sorting.byValue(call, argument(call, 0), true);
             case "sort_by_label" -> Sorting.byLabels(call, argument(call, 0), false);
@@ -183,7 +183,8 @@ final class Calls {
                     });
         }
         return switch (name) {
-            case "absent_over_time" -> Absence.overTime(call, compiler.range(plain(call, 0)));
+            case "absent_over_time" ->
+                    Absence.overTime(call, compiler.range(plain(call, 0)), compiler.hidden());
             case "quantile_over_time" -> quantileOverTime(call);
             case "predict_linear" -> prediction(call);
             case "double_exponential_smoothing" -> smoothing(call);

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
+import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.window.RangeFunction;
 
@@ -49,6 +50,11 @@ final class Compiler {
 
     SeriesSource source() {
         return source;
+    }
+
+    /// The labels that selectors match but results lack.
+    List<String> hidden() {
+        return source instanceof HiddenLabels view ? view.hidden() : List.of();
     }
 
     PlanCaches caches() {

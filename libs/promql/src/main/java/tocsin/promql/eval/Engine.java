@@ -2,6 +2,7 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
@@ -9,6 +10,7 @@ import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.ValueType;
+import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.internal.ScopedSource;
@@ -18,6 +20,7 @@ import tocsin.promql.source.SeriesSource;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,6 +54,12 @@ public final class Engine {
     /// Applied to each query after parsing.
     private final UnaryOperator<Expr> rewrite;
 
+    /// The labels that expressions do not see.
+    private final List<String> hidden;
+
+    /// Evaluates the queries that name a hidden label; null if those do not see it either.
+    private final @Nullable Engine labelled;
+
     /// An engine over a source.
     public Engine(
             SeriesSource source, EngineOptions options, Limits limits, EngineMetrics metrics) {
@@ -64,10 +73,23 @@ public final class Engine {
         this.written = new AtomicLong();
         this.responses = new PendingResponses(System::nanoTime);
         this.rewrite = UnaryOperator.identity();
+        this.hidden = List.of();
+        this.labelled = null;
     }
 
     private Engine(Engine whole, Scope scope, UnaryOperator<Expr> rewrite) {
-        this.source = ScopedSource.of(whole.source, scope);
+        this(whole, ScopedSource.of(whole.source, scope), rewrite, whole.hidden, null);
+    }
+
+    private Engine(
+            Engine whole,
+            SeriesSource source,
+            UnaryOperator<Expr> rewrite,
+            List<String> hidden,
+            @Nullable Engine labelled) {
+        this.hidden = hidden;
+        this.labelled = labelled;
+        this.source = source;
         this.options = whole.options;
         this.limits = whole.limits;
         this.metrics = whole.metrics;
@@ -89,6 +111,33 @@ public final class Engine {
         return source instanceof PartitionedSource parts && !parts.hasScopeLabel()
                 ? confinedTo(scope)
                 : new Engine(this, scope, expr -> ScopedSelectors.replace(expr, scope));
+    }
+
+    /// A view in which expressions read the series that have these labels, and do not see the
+    /// labels: as on the server that added them to what it sent.
+    public Engine forSource(Labels labels) {
+        List<String> names = List.copyOf(labels.toMap().keySet());
+        Engine view = this;
+        for (String name : names) {
+            Scope scope = Scope.of(name, labels.get(name));
+            UnaryOperator<Expr> before = view.rewrite;
+            view =
+                    new Engine(
+                            view,
+                            ScopedSource.of(view.source, scope),
+                            expr -> ScopedSelectors.hide(before.apply(expr), scope),
+                            names,
+                            null);
+        }
+        return view;
+    }
+
+    /// A view of an engine that is confined to one tenant. Only the queries that name the tenant's
+    /// label see it.
+    public Engine forTenant(Scope tenant) {
+        return tenant.onlyValue().isEmpty()
+                ? this
+                : new Engine(this, source, rewrite, List.of(tenant.label()), this);
     }
 
     private Expr parse(String query) {
@@ -283,6 +332,9 @@ public final class Engine {
     ///
     /// @throws tocsin.promql.parse.ParseException when it is not well formed
     public Prepared prepare(String query) {
+        if (labelled != null && HiddenLabels.isNamed(hidden.getFirst(), query)) {
+            return labelled.prepare(query);
+        }
         return new Prepared(this, query, parse(query), null);
     }
 
@@ -298,6 +350,9 @@ public final class Engine {
     ///
     /// @throws tocsin.promql.parse.ParseException when it is not well formed
     public Prepared prepare(String query, Sharing sharing) {
+        if (labelled != null && HiddenLabels.isNamed(hidden.getFirst(), query)) {
+            return labelled.prepare(query);
+        }
         return new Prepared(this, query, parse(query), sharing);
     }
 
@@ -305,7 +360,13 @@ public final class Engine {
         return new Plan(
                 expr,
                 new Compiler(
-                        new PlanCaches(source, limits.plans()), options, metrics, sharing, expr),
+                        new PlanCaches(
+                                hidden.isEmpty() ? source : new HiddenLabels(source, hidden),
+                                limits.plans()),
+                        options,
+                        metrics,
+                        sharing,
+                        expr),
                 limits.plans().lease());
     }
 

@@ -1,5 +1,6 @@
 package tocsin.promql.internal;
 
+import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.ast.Expr;
@@ -38,6 +39,24 @@ public final class ScopedSelectors {
                                 with(
                                         matchers.stream()
                                                 .filter(each -> !each.name().equals(scope.label())),
+                                        scope))
+                .rewrite(expr);
+    }
+
+    /// For the rules of a source, whose own matchers see the scope's label as missing.
+    public static Expr hide(Expr expr, Scope scope) {
+        String label = scope.label();
+        Matcher none = Matcher.promql(MatchType.EQUAL, label, "");
+        return new ScopedSelectors(
+                        label,
+                        matchers ->
+                                with(
+                                        matchers.stream()
+                                                .filter(each ->
+                                                        !each.name().equals(label)
+                                                                || !each.matches(""))
+                                                .map(each ->
+                                                        each.name().equals(label) ? none : each),
                                         scope))
                 .rewrite(expr);
     }

@@ -35,9 +35,19 @@ public interface ArrivalListener {
     /// series in a batch, only the oldest and the newest need to be reported.
     void late(Labels series, long timestamp);
 
-    /// Called instead of [#late] for a sample that a sender has just delivered, directly or through
-    /// a peer. Other late samples, such as those of a repair, may have been evaluated by a peer.
+    /// Called instead of [#late] for every such sample that a sender has just delivered, directly
+    /// or through a peer. Other late samples, such as those of a repair, may have been evaluated by
+    /// a peer.
     default void lateFromSender(Labels series, long timestamp) {
         late(series, timestamp);
     }
+
+    /// Whether the listener is following senders, and so needs [#punctualFromSender].
+    default boolean wantsPunctual() {
+        return false;
+    }
+
+    /// Called for the other samples that a sender has just delivered, after the late ones of their
+    /// batch.
+    default void punctualFromSender(Labels series, long timestamp) {}
 }

@@ -1,0 +1,124 @@
+package tocsin.promql.internal;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.source.Patience;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
+
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+
+/// Series without some labels, whose values are the same in all of them. Matchers still see those
+/// labels.
+public record HiddenLabels(SeriesSource labelled, List<String> hidden) implements SeriesSource {
+    /// Whether an expression or template has a label's name as a word.
+    public static boolean isNamed(String label, String text) {
+        return text.contains(label)
+                && Pattern.compile("(?<![\\w:])" + Pattern.quote(label) + "(?![\\w:])")
+                        .matcher(text)
+                        .find();
+    }
+
+    @Override
+    public Selector prepare(List<Matcher> matchers) {
+        return new Renaming(labelled.prepare(matchers), hidden);
+    }
+
+    @Override
+    public OptionalLong revision() {
+        return labelled.revision();
+    }
+
+    @Override
+    public long oldestChange(long revision, long fromExclusive) {
+        return labelled.oldestChange(revision, fromExclusive);
+    }
+
+    /// Keeps the identity of selections and series, on which the caches of rules depend.
+    private static final class Renaming implements Selector {
+        private final Selector selector;
+        private final List<String> hidden;
+        private final ReentrantLock lock = new ReentrantLock();
+        private Selection original = Selection.EMPTY;
+        private Selection renamed = Selection.EMPTY;
+
+        Renaming(Selector selector, List<String> hidden) {
+            this.selector = selector;
+            this.hidden = hidden;
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
+        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+                throws SourceException {
+            Selection found = selector.select(fromExclusive, toInclusive, patience);
+            lock.lock();
+            try {
+                if (found != original) {
+                    var known = new IdentityHashMap<Series, Series>();
+                    renamed.series().forEach(each -> known.put(((Renamed) each).series(), each));
+                    renamed =
+                            new Selection(
+                                    found.series().stream()
+                                            .map(each ->
+                                                    known.computeIfAbsent(
+                                                            each,
+                                                            _ ->
+                                                                    new Renamed(
+                                                                            each.labels()
+                                                                                    .without(
+                                                                                            hidden),
+                                                                            each)))
+                                            .sorted(Comparator.comparing(Series::labels))
+                                            .toList(),
+                                    found.warnings());
+                    original = found;
+                }
+                return renamed;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        public boolean isOutdated() {
+            return selector.isOutdated();
+        }
+
+        @Override
+        public void close() {
+            selector.close();
+        }
+    }
+
+    private record Renamed(Labels labels, Series series) implements Series {
+        @Override
+        public boolean mayHold(long fromExclusive, long toInclusive) {
+            return series.mayHold(fromExclusive, toInclusive);
+        }
+
+        @Override
+        public void read(long fromExclusive, long toInclusive, SampleBuffer into)
+                throws SourceException {
+            series.read(fromExclusive, toInclusive, into);
+        }
+
+        @Override
+        public void readAgain(long fromExclusive, long toInclusive, SampleBuffer into)
+                throws SourceException {
+            series.readAgain(fromExclusive, toInclusive, into);
+        }
+
+        @Override
+        public void last(long fromExclusive, long toInclusive, SampleBuffer into)
+                throws SourceException {
+            series.last(fromExclusive, toInclusive, into);
+        }
+    }
+}
