@@ -12,11 +12,17 @@ inhibit_rules:
     target_matchers: [ alertname!="NodeDown" ]
     equal: [instance]
 
-# Both use the built-in receiver, which shows its notifications under /receivers.
+# All use the built-in receiver, which shows its notifications under /receivers.
 receivers:
   - name: pager
     webhook_configs:
       - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
   - name: team-chat
+    webhook_configs:
+      - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
+  - name: ana-phone
+    webhook_configs:
+      - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
+  - name: ben-phone
     webhook_configs:
       - url: http://127.0.0.1:9093/api/tocsin/v1/inbox

@@ -1,8 +1,11 @@
 package tocsin.config;
 
+import tocsin.inhibit.InhibitRule;
 import tocsin.integration.RouteLabelWords;
 import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.notify.RouteLabels;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
@@ -12,6 +15,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Merges the routing of teams into the server's.
 final class FragmentMerge {
@@ -67,6 +73,8 @@ final class FragmentMerge {
         var inhibitions = new ArrayList<>(base.inhibitRules());
         ownTeamOnly.ifPresent(
                 sources -> inhibitions.replaceAll(rule -> rule.withOwnTeamOnly(sources)));
+        withoutStandalone(teams)
+                .ifPresent(others -> inhibitions.replaceAll(rule -> withTarget(rule, others)));
         var intervals = new HashMap<>(base.timeIntervals());
         var labels = new HashMap<String, RouteLabels>();
         for (RoutingFragment team : teams) {
@@ -88,5 +96,33 @@ final class FragmentMerge {
                         labels.getOrDefault(about.receiver(), base.routeLabels())
                                 .render(values, about),
                 base.outbox());
+    }
+
+    /// Matches all alerts but those of tenants with a whole configuration, whose inhibition rules
+    /// replace the server's. Empty if there is no such tenant.
+    private static Optional<Matcher> withoutStandalone(List<RoutingFragment> teams) {
+        List<Scope> scopes =
+                teams.stream()
+                        .map(RoutingFragment::source)
+                        .filter(RoutingFragment.Source::standalone)
+                        .flatMap(source -> source.scope().stream())
+                        .toList();
+        String values =
+                scopes.stream()
+                        .flatMap(scope -> scope.values().stream())
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|"));
+        return scopes.stream()
+                .findFirst()
+                .map(first -> Matcher.of(MatchType.NOT_MATCHES, first.label(), values));
+    }
+
+    private static InhibitRule withTarget(InhibitRule rule, Matcher more) {
+        return new InhibitRule(
+                rule.name(),
+                rule.source(),
+                Stream.concat(rule.target().stream(), Stream.of(more)).toList(),
+                rule.equal(),
+                rule.ownTeamOnly());
     }
 }

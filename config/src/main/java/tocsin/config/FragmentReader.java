@@ -3,11 +3,13 @@ package tocsin.config;
 import tocsin.config.RoutingFragment.Source;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
-import tocsin.integration.Defaults;
 import tocsin.integration.TemplateWording;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.labels.Scope;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +58,37 @@ public final class FragmentReader {
     /// @param problems must be empty
     public Optional<RoutingFragment> read(
             Source source, String text, Map<String, String> templates, Problems problems) {
+        return read(source, text, templates, problems, _ -> {});
+    }
+
+    /// Parses a fragment with the team's `on_call` and `outbox`.
+    ///
+    /// @param sections receives the sections whose types are not API
+    public Optional<RoutingFragment> read(
+            Source source,
+            String text,
+            Map<String, String> templates,
+            Problems problems,
+            Consumer<Object> sections) {
+        return parse(text, source, problems)
+                .flatMap(fields ->
+                        source.standalone()
+                                ? uploaded(source, fields, templates)
+                                : inheriting(source, fields))
+                .map(found -> found.passOn(sections));
+    }
+
+    /// Parses a fragment that has the server's templates and `global` even if it is standalone.
+    ///
+    /// @param sections receives the sections whose types are not API
+    public Optional<RoutingFragment> readInheriting(
+            Source source, String text, Problems problems, Consumer<Object> sections) {
+        return parse(text, source, problems)
+                .flatMap(fields -> inheriting(source, fields))
+                .map(found -> found.passOn(sections));
+    }
+
+    private static Optional<Fields> parse(String text, Source source, Problems problems) {
         Optional<YamlNode> top = YamlReader.read(source.file(), text, problems);
         if (top.isEmpty() && problems.isEmpty()) {
             problems.add(new Problems.Problem(source.file(), 0, "", "the configuration is empty"));
@@ -63,26 +98,57 @@ public final class FragmentReader {
         if (top.isEmpty() || !problems.isEmpty()) {
             return Optional.empty();
         }
-        Fields fields = Fields.of(ZeroValues.apply(top.get(), problems), problems);
-        return wording(source, fields, templates).flatMap(wording -> read(source, fields, wording));
+        return Optional.of(Fields.of(ZeroValues.apply(top.get(), problems), problems));
     }
 
-    private Optional<TemplateWording> wording(
+    private Optional<WithOnCall<RoutingFragment>> uploaded(
             Source source, Fields fields, Map<String, String> templates) {
-        return source.standalone()
-                ? new TemplateReader(network.rules().clock())
-                        .readUploaded(fields, templates)
-                        .map(own -> new TemplateWording(own, baseWording.externalUrl()))
-                : Optional.of(baseWording);
+        String tenant = source.scope().flatMap(Scope::onlyValue).orElse("anonymous");
+        return new TemplateReader(network.rules().clock())
+                .readUploaded(fields, templates, tenant)
+                .map(own -> new TemplateWording(own, baseWording.externalUrl()))
+                .flatMap(wording ->
+                        read(
+                                source,
+                                fields,
+                                wording,
+                                new ReceiverReader(
+                                        GlobalReader.read(fields, folder, network(source), wording),
+                                        fields),
+                                fields));
     }
 
-    private Optional<RoutingFragment> read(Source source, Fields fields, TemplateWording wording) {
+    private Optional<WithOnCall<RoutingFragment>> inheriting(Source source, Fields fields) {
+        Fields server = Fields.of(base, new Problems());
+        Fields withoutCredentials =
+                Fields.of(UntrustedFields.withoutCredentials(base), new Problems());
+        var defaults =
+                new TeamDefaults(
+                        GlobalReader.read(server, folder, network(source), baseWording),
+                        GlobalReader.read(
+                                withoutCredentials, folder, network(source), baseWording));
+        return read(
+                source, fields, baseWording, new ReceiverReader(defaults::read, server), server);
+    }
+
+    /// What replaces the server's routing comes from an administrator.
+    private Network network(Source source) {
+        return source.standalone() && source.scope().isEmpty() ? network : network.forTeams();
+    }
+
+    /// @param withGlobal the configuration whose `global` applies
+    private Optional<WithOnCall<RoutingFragment>> read(
+            Source source,
+            Fields fields,
+            TemplateWording wording,
+            ReceiverReader receiverReader,
+            Fields withGlobal) {
         TemplateTexts.check(fields.node(), wording.templates(), fields.problems())
                 .forEach(warning ->
                         fields.problems()
                                 .warn(new Problems.Problem(source.file(), 0, "", warning)));
         Map<String, List<TimeInterval>> intervals = TimeIntervalReader.read(fields);
-        List<Receiver> receivers = receivers(source, fields, wording);
+        List<Receiver> receivers = receiverReader.read(fields);
         List<InhibitRule> inhibitions = new InhibitReader(matchers).read(fields);
         var routes =
                 new RouteReader(
@@ -94,7 +160,9 @@ public final class FragmentReader {
                         ? routes.read(fields).map(Route::spec)
                         : routes.readSubtree(fields);
         Optional<Duration> resolveTimeout =
-                source.standalone() ? Optional.of(resolveTimeout(fields)) : Optional.empty();
+                source.standalone() ? Optional.of(resolveTimeout(withGlobal)) : Optional.empty();
+        OnCallConfig onCall =
+                source.standalone() ? OnCallConfig.NONE : onCall(source, fields, receivers);
         fields.done(source.standalone() ? "an uploaded configuration" : "a team's routes");
         if (!fields.problems().isEmpty()) {
             return Optional.empty();
@@ -102,47 +170,36 @@ public final class FragmentReader {
         var named = new HashMap<String, List<TimeInterval>>();
         intervals.forEach((name, interval) -> named.put(source.prefix() + name, interval));
         return Optional.of(
-                new RoutingFragment(
-                        source,
-                        route.map(top -> confined(source, top, true)),
-                        receivers.stream()
-                                .map(each ->
-                                        new Receiver(
-                                                source.prefix() + each.name(),
-                                                each.labels(),
-                                                each.integrations()))
-                                .toList(),
-                        inhibitions.stream().map(rule -> confined(source, rule)).toList(),
-                        named,
-                        wording,
-                        ConfigPrinter.print(fields.node(), matchers),
-                        resolveTimeout));
+                new WithOnCall<>(
+                        new RoutingFragment(
+                                source,
+                                route.map(top -> confined(source, top, true)),
+                                receivers.stream()
+                                        .map(each ->
+                                                new Receiver(
+                                                        source.prefix() + each.name(),
+                                                        each.labels(),
+                                                        each.integrations()))
+                                        .toList(),
+                                inhibitions.stream().map(rule -> confined(source, rule)).toList(),
+                                named,
+                                wording,
+                                ConfigPrinter.print(fields.node(), matchers),
+                                resolveTimeout),
+                        onCall));
+    }
+
+    private static OnCallConfig onCall(Source source, Fields top, List<Receiver> receivers) {
+        Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
+        OnCallReader reader = OnCallReader.ofTeam(top, source);
+        reader.checkReceivers(names);
+        return reader.config(OutboxReader.readTeam(top, reader, source.prefix(), names));
     }
 
     private static Duration resolveTimeout(Fields top) {
         return top.fields("global")
                 .flatMap(global -> global.duration("resolve_timeout"))
                 .orElse(PipelineConfig.RESOLVE_TIMEOUT);
-    }
-
-    private List<Receiver> receivers(Source source, Fields fields, TemplateWording wording) {
-        if (source.standalone()) {
-            return new ReceiverReader(GlobalReader.read(fields, folder, network, wording), fields)
-                    .read(fields);
-        }
-        Fields server = Fields.of(base, new Problems());
-        Defaults all = GlobalReader.read(server, folder, network, wording);
-        Defaults harmless =
-                GlobalReader.read(
-                        Fields.of(UntrustedFields.withoutCredentials(base), new Problems()),
-                        folder,
-                        network,
-                        wording);
-        return new ReceiverReader(
-                        integration ->
-                                UntrustedFields.choosesDestination(integration) ? harmless : all,
-                        server)
-                .read(fields);
     }
 
     private static RouteSpec confined(Source source, RouteSpec route, boolean isTop) {

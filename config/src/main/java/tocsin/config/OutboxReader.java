@@ -1,5 +1,7 @@
 package tocsin.config;
 
+import tocsin.oncall.internal.Step;
+import tocsin.oncall.internal.TeamPolicy;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.outbox.Terms.Digest;
@@ -7,7 +9,6 @@ import tocsin.outbox.Terms.Escalation;
 import tocsin.outbox.Terms.Fallback;
 import tocsin.outbox.Terms.Rate;
 import tocsin.yaml.Fields;
-import tocsin.yaml.YamlNode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,18 +18,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Reads `outbox`, the delivery policies of receivers. Unset keys come from `defaults`.
 final class OutboxReader {
     private static final Duration MAX_DEADLINE = Duration.ofDays(7);
     private static final Duration MAX_HOLD = Duration.ofHours(1);
     private static final Duration DIGEST_AFTER = Duration.ofMinutes(1);
-    private static final int MAX_ESCALATIONS = 10;
+
     private static final Duration FALLBACK_AFTER = Duration.ofMinutes(10);
 
     private final Fields outbox;
+    private final OnCallReader onCall;
 
-    private OutboxReader(Fields outbox) {
+    private OutboxReader(Fields outbox, OnCallReader onCall) {
+        this.onCall = onCall;
         this.outbox = outbox;
     }
 
@@ -39,9 +43,9 @@ final class OutboxReader {
         static final Read DEFAULTS = new Read(OutboxTerms.DEFAULT, _ -> {});
     }
 
-    static Read read(Fields top) {
+    static Read read(Fields top, OnCallReader onCall) {
         return top.fields("outbox")
-                .map(fields -> new OutboxReader(fields).read())
+                .map(fields -> new OutboxReader(fields, onCall).read())
                 .orElse(Read.DEFAULTS);
     }
 
@@ -52,7 +56,7 @@ final class OutboxReader {
         }
         Terms defaults =
                 outbox.fields(key)
-                        .map(fields -> terms(fields, Terms.DEFAULT))
+                        .map(fields -> terms(fields, Terms.DEFAULT, onCall::defaultSteps))
                         .orElse(Terms.DEFAULT);
         Map<String, Terms> byReceiver = new LinkedHashMap<>();
         Optional<Fields> receivers = outbox.fields("receivers");
@@ -61,7 +65,14 @@ final class OutboxReader {
                         .forEach(name ->
                                 all.fields(name)
                                         .ifPresent(fields ->
-                                                byReceiver.put(name, terms(fields, defaults)))));
+                                                byReceiver.put(
+                                                        name,
+                                                        terms(
+                                                                fields,
+                                                                defaults,
+                                                                policy ->
+                                                                        onCall.steps(
+                                                                                name, policy))))));
         outbox.done("outbox");
         return new Read(
                 new OutboxTerms(defaults, byReceiver),
@@ -107,7 +118,7 @@ final class OutboxReader {
         return "undefined receiver \"" + receiver + "\" used " + where;
     }
 
-    private static Terms terms(Fields fields, Terms otherwise) {
+    private static Terms terms(Fields fields, Terms otherwise, Function<Fields, List<Step>> steps) {
         Optional<Rate> rate = fields.fields("rate").flatMap(OutboxReader::rate);
         long atOnce = fields.integer("concurrency").orElse((long) otherwise.atOnce());
         if (atOnce < 1 || atOnce > 10_000) {
@@ -124,7 +135,9 @@ final class OutboxReader {
         Optional<Fallback> fallback =
                 fields.fields("fallback").map(OutboxReader::fallback).or(otherwise::fallback);
         List<Escalation> escalations =
-                fields.has("escalations") ? escalations(fields) : otherwise.escalations();
+                fields.has("escalations")
+                        ? toReceivers(steps.apply(fields))
+                        : otherwise.escalations();
         Duration hold = hold(fields, otherwise);
         fields.done("outbox");
         return new Terms(
@@ -183,26 +196,62 @@ final class OutboxReader {
         return digest;
     }
 
-    private static List<Escalation> escalations(Fields terms) {
-        var steps = new ArrayList<Escalation>();
-        for (YamlNode item : terms.items("escalations")) {
-            Fields fields = Fields.of(item, terms.problems());
-            String receiver = fields.text("receiver", "");
-            Optional<Duration> after = fields.duration("after");
-            if (receiver.isEmpty()) {
-                fields.problem("receiver", "receiver is missing in escalations");
+    private static List<Escalation> toReceivers(List<Step> steps) {
+        var fixed = new ArrayList<Escalation>();
+        for (Step step : steps) {
+            if (step.target() instanceof Step.ToReceiver(var name)) {
+                fixed.add(new Escalation(name, step.after()));
             }
-            if (after.filter(Duration::isPositive).isEmpty()) {
-                fields.problem(
-                        "after", "expected the time to wait for an acknowledgement, such as 15m");
-            }
-            fields.done("escalations");
-            steps.add(new Escalation(receiver, after.orElse(Duration.ZERO)));
         }
-        if (steps.size() > MAX_ESCALATIONS) {
-            terms.problem("escalations", "expected at most " + MAX_ESCALATIONS);
-        }
-        return steps;
+        return fixed;
+    }
+
+    /// Reads the `outbox` of a team, which can set less and name only the receivers of its file.
+    ///
+    /// @param names those receivers, without the prefix
+    static Map<String, TeamPolicy> readTeam(
+            Fields top, OnCallReader onCall, String prefix, Set<String> names) {
+        var policies = new LinkedHashMap<String, TeamPolicy>();
+        Optional<Fields> outbox = top.fields("outbox");
+        outbox.flatMap(section -> section.fields("receivers"))
+                .ifPresent(all -> {
+                    for (String name : all.keys()) {
+                        if (!names.contains(name)) {
+                            all.problem(name, undefined(name, "in outbox"));
+                        }
+                        all.fields(name)
+                                .ifPresent(fields ->
+                                        policies.put(
+                                                prefix + name,
+                                                teamPolicy(name, fields, onCall, prefix, names)));
+                    }
+                });
+        outbox.ifPresent(section -> section.done("a team's outbox"));
+        return policies;
+    }
+
+    private static TeamPolicy teamPolicy(
+            String name, Fields fields, OnCallReader onCall, String prefix, Set<String> names) {
+        Optional<Fallback> fallback = fields.fields("fallback").map(OutboxReader::fallback);
+        fallback.filter(to -> !names.contains(to.receiver()))
+                .ifPresent(
+                        to -> fields.problem("fallback", undefined(to.receiver(), "as fallback")));
+        Optional<List<Escalation>> escalations =
+                fields.has("escalations")
+                        ? Optional.of(toReceivers(onCall.steps(name, fields)))
+                        : Optional.empty();
+        escalations.orElse(List.of()).stream()
+                .map(step -> step.receiver().substring(prefix.length()))
+                .filter(receiver -> !names.contains(receiver))
+                .forEach(receiver ->
+                        fields.problem("escalations", undefined(receiver, "in escalations")));
+        var policy =
+                new TeamPolicy(
+                        fields.fields("rate").flatMap(OutboxReader::rate),
+                        fallback.map(to -> new Fallback(prefix + to.receiver(), to.after())),
+                        escalations);
+        fields.done("a team's outbox");
+        return policy;
     }
 
     private static Fallback fallback(Fields fields) {

@@ -16,24 +16,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// Reads `receivers`.
 final class ReceiverReader {
     private static final int SIXTEEN_BITS = 0xffff;
 
-    private final Function<Fields, Defaults> defaults;
+    private final BiFunction<IntegrationKind, Fields, Notifier> notifiers;
 
     /// A hash of the settings that all integrations share.
     private final int global;
 
     ReceiverReader(Defaults defaults, Fields top) {
-        this(_ -> defaults, top);
+        this((kind, fields) -> kind.read(fields, defaults), top);
     }
 
-    /// @param defaults chooses what an integration inherits
-    ReceiverReader(Function<Fields, Defaults> defaults, Fields top) {
-        this.defaults = defaults;
+    /// @param notifiers reads an integration with what it inherits
+    ReceiverReader(BiFunction<IntegrationKind, Fields, Notifier> notifiers, Fields top) {
+        this.notifiers = notifiers;
         this.global = top.node("global").map(ReceiverReader::hash).orElse(0);
     }
 
@@ -94,7 +94,7 @@ final class ReceiverReader {
         }
         boolean sendResolved = fields.bool("send_resolved").orElse(kind.sendsResolved());
         try {
-            Notifier notifier = kind.read(fields, defaults.apply(fields));
+            Notifier notifier = notifiers.apply(kind, fields);
             all.add(
                     new Integration(
                             kind.name(),

@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.http.HttpSettings;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.net.URI;
 import java.time.Duration;
@@ -48,9 +49,10 @@ public record ShadowRules(
     ///
     /// @param text the selector as written, for messages
     public record Selector(Pattern file, Pattern group, String text) {
-        /// Whether it selects a group.
+        /// Whether it selects a group. It selects the copies for all sources, or none.
         public boolean matches(String ofFile, String ofGroup) {
-            return file.matcher(ofFile).matches() && group.matcher(ofGroup).matches();
+            return file.matcher(SourceGroups.writtenFile(ofFile)).matches()
+                    && group.matcher(ofGroup).matches();
         }
     }
 

@@ -119,7 +119,7 @@ final class SilencesReader {
                 .map(year -> Instant.parse(year + "-01-01T00:00:00Z"));
     }
 
-    private static List<Matcher> matchers(Fields fields) {
+    static List<Matcher> matchers(Fields fields) {
         var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "config");
         var matchers = new ArrayList<Matcher>();
         for (String text : fields.texts("matchers")) {

@@ -1,6 +1,9 @@
 package tocsin.config;
 
 import tocsin.http.HttpSettings;
+import tocsin.rules.QueryLanguage;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -21,6 +24,8 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
     /// The default: everything uses the embedded store.
     public static final Storages NONE = new Storages(List.of(), LOCAL, LOCAL, List.of());
 
+    private static final Duration LOGS_OFFSET = Duration.ofSeconds(30);
+
     /// Copies the lists.
     public Storages {
         all = List.copyOf(all);
@@ -37,6 +42,11 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
         public Storage(String name, Source source, Optional<Write> write) {
             this(name, source, write, false);
         }
+
+        /// The language of its rules.
+        public QueryLanguage language() {
+            return source instanceof Source.Query query ? query.language() : QueryLanguage.PROMQL;
+        }
     }
 
     /// Where samples come from.
@@ -45,8 +55,19 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
         ///
         /// @param urls equivalent servers, tried in order
         /// @param acceptsPartial whether partial responses are accepted
-        record Query(List<URI> urls, Duration timeout, boolean acceptsPartial, HttpSettings http)
+        record Query(
+                List<URI> urls,
+                Duration timeout,
+                boolean acceptsPartial,
+                HttpSettings http,
+                QueryLanguage language)
                 implements Source {
+            /// A server with PromQL.
+            public Query(
+                    List<URI> urls, Duration timeout, boolean acceptsPartial, HttpSettings http) {
+                this(urls, timeout, acceptsPartial, http, QueryLanguage.PROMQL);
+            }
+
             /// Copies the list.
             public Query {
                 urls = List.copyOf(urls);
@@ -95,17 +116,56 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
     public record Route(Optional<Pattern> file, Optional<Pattern> group, String storage) {
         /// Whether the route matches a group.
         public boolean fits(String ofFile, String ofGroup) {
-            return file.map(pattern -> pattern.matcher(ofFile).matches()).orElse(true)
+            return file.map(pattern -> pattern.matcher(SourceGroups.writtenFile(ofFile)).matches())
+                            .orElse(true)
                     && group.map(pattern -> pattern.matcher(ofGroup).matches()).orElse(true);
         }
     }
 
-    /// The storage of a rule group.
+    /// The storage of a rule group that has no `type`.
     public String of(String file, String group) {
+        return of(file, group, false);
+    }
+
+    /// The storage of a rule group.
+    public String of(RuleGroupSpec group) {
+        return of(group.file(), group.name(), group.extensions().logsQl());
+    }
+
+    /// The language of a rule group's storage.
+    public QueryLanguage language(RuleGroupSpec group) {
+        return named(of(group)).map(Storage::language).orElse(QueryLanguage.PROMQL);
+    }
+
+    /// A group's offset. Logs arrive late, and a window that was read too early is never read
+    /// again.
+    ///
+    /// @param usual the default for all groups
+    public Duration queryOffset(RuleGroupSpec group, Duration usual) {
+        return group.queryOffset()
+                .orElse(
+                        language(group).readsLogs() && usual.compareTo(LOGS_OFFSET) < 0
+                                ? LOGS_OFFSET
+                                : usual);
+    }
+
+    /// The storage with this name; empty for the embedded store.
+    public Optional<Storage> named(String name) {
+        return all.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /// The storage of a rule group.
+    ///
+    /// @param logsQl whether it has `type: vlogs`; it then defaults to the only storage for LogsQL
+    public String of(String file, String group, boolean logsQl) {
+        List<Storage> logs =
+                all.stream()
+                        .filter(each -> logsQl && each.language() == QueryLanguage.LOGSQL)
+                        .toList();
         return routes.stream()
                 .filter(route -> route.fits(file, group))
                 .findFirst()
                 .map(Route::storage)
-                .orElse(rules);
+                .orElse(logs.size() == 1 ? logs.getFirst().name() : rules);
     }
 }

@@ -7,6 +7,10 @@ import tocsin.config.Storages.Storage;
 import tocsin.config.Storages.Write;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
+import tocsin.http.HttpSettings.Authorization;
+import tocsin.http.RequestSigner;
+import tocsin.rules.QueryLanguage;
+import tocsin.sns.SigV4;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
@@ -53,6 +57,9 @@ final class StoragesReader {
         }
         Fields fields = use.get();
         String api = named(fields, "api", names);
+        if (all.stream().anyMatch(each -> each.name().equals(api) && each.language().readsLogs())) {
+            fields.problem("api", "the query API cannot read a storage of logs");
+        }
         String rules = named(fields, "rules", names);
         var routes = new ArrayList<Route>();
         for (YamlNode item : fields.items("groups")) {
@@ -120,6 +127,15 @@ final class StoragesReader {
         if (multiTenant && sources.stream().anyMatch(Source.Folder.class::isInstance)) {
             fields.problem("multi_tenant", "a folder has no tenants; use it with query or read");
         }
+        if (multiTenant
+                && sources.stream()
+                        .anyMatch(each ->
+                                each instanceof Source.Query query
+                                        && query.language() == QueryLanguage.LOGSQL)) {
+            fields.problem(
+                    "multi_tenant",
+                    "VictoriaLogs ignores X-Scope-OrgID, so every team would read all logs");
+        }
         fields.done("storages");
         return sources.isEmpty()
                 ? Optional.empty()
@@ -132,9 +148,45 @@ final class StoragesReader {
                         urls(fields, false),
                         timeout(fields),
                         acceptsPartial(fields),
-                        http.read(fields, "http_config", HttpSettings.DEFAULT));
+                        http(fields, false),
+                        language(fields));
         fields.done("query");
         return query;
+    }
+
+    /// `http_config`, and the keys for managed services that Prometheus has beside it.
+    private HttpSettings http(Fields fields, boolean writes) {
+        HttpSettings settings = http.read(fields, "http_config", HttpSettings.DEFAULT);
+        for (String key : List.of("sigv4", "azuread", "google_iam")) {
+            Optional<Fields> section = fields.fields(key);
+            if (section.isPresent()) {
+                if (!(settings.authorization() instanceof Authorization.None)) {
+                    fields.problem(
+                            key,
+                            "expected at most one of sigv4, azuread, google_iam and the credentials"
+                                    + " of http_config");
+                }
+                RequestSigner signer =
+                        switch (key) {
+                            case "sigv4" -> SigV4.read(section.get());
+                            case "azuread" -> RequestSigner.azureAd(section.get(), folder, writes);
+                            default -> RequestSigner.googleIam(section.get(), folder, writes);
+                        };
+                settings = settings.with(new Authorization.Signed(signer));
+            }
+        }
+        return settings;
+    }
+
+    private static QueryLanguage language(Fields fields) {
+        String name = fields.text("language", "promql");
+        Optional<QueryLanguage> language = QueryLanguage.named(name);
+        if (language.isEmpty()) {
+            fields.problem(
+                    "language",
+                    "expected promql, metricsql, logsql or logql, found \"" + name + "\"");
+        }
+        return language.orElse(QueryLanguage.PROMQL);
     }
 
     private static boolean acceptsPartial(Fields fields) {
@@ -156,7 +208,7 @@ final class StoragesReader {
                         timeout(fields),
                         fields.bool("chunks").orElse(true),
                         count(fields, "sample_limit", SAMPLE_LIMIT),
-                        http.read(fields, "http_config", HttpSettings.DEFAULT));
+                        http(fields, false));
         fields.done("read");
         return read;
     }
@@ -174,7 +226,7 @@ final class StoragesReader {
                                         .longValue(),
                         (int) count(fields, "max_pending", MAX_PENDING),
                         queue.map(StoragesReader::shards).orElse(SHARDS),
-                        http.read(fields, "http_config", HttpSettings.DEFAULT));
+                        http(fields, true));
         fields.done("write");
         return write;
     }

@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.files.Globs;
 import tocsin.gotemplate.Limits;
+import tocsin.integration.AlertReference;
 import tocsin.template.GoTemplates;
 import tocsin.template.MarkedTemplates;
 import tocsin.template.MustacheTemplates;
@@ -23,6 +24,16 @@ import java.util.stream.Stream;
 
 /// Loads the files that `templates` lists.
 final class TemplateReader {
+    /// Writes a link that [AlertReference#parse] reads.
+    private static final String LINKS =
+            """
+            {{ define "tocsin.acknowledge_url" }}{{ if .Alerts.Firing }}\
+            {{ .ExternalURL }}/actions/acknowledge?alerts=f\
+            {{ range $i, $alert := .Alerts.Firing }}{{ if lt $i %d }}.{{ .Fingerprint }}{{ end }}{{ end }}\
+            {{ end }}{{ end }}\
+            """
+                    .formatted(AlertReference.MAX_LISTED);
+
     private final InstantSource clock;
 
     TemplateReader(InstantSource clock) {
@@ -42,8 +53,7 @@ final class TemplateReader {
         try {
             return Optional.of(
                     new MarkedTemplates(
-                            GoTemplates.load(List.copyOf(files), clock, Limits.DEFAULT),
-                            new MustacheTemplates(Limits.DEFAULT)));
+                            load(List.copyOf(files)), new MustacheTemplates(Limits.DEFAULT)));
         } catch (TemplateException e) {
             top.problem("templates", e.getMessage());
             return Optional.empty();
@@ -51,8 +61,8 @@ final class TemplateReader {
     }
 
     /// Like [#read], for a configuration whose `templates` name uploaded texts instead of files. A
-    /// text that they do not name must still be valid.
-    Optional<Templates> readUploaded(Fields top, Map<String, String> texts) {
+    /// text that they do not name applies too, as in Mimir, but the named ones override it.
+    Optional<Templates> readUploaded(Fields top, Map<String, String> texts, String tenant) {
         List<String> patterns = top.texts("templates");
         for (String name : Stream.concat(patterns.stream(), texts.keySet().stream()).toList()) {
             if (name.isEmpty() || name.contains("/") || name.contains("\\") || name.equals("..")) {
@@ -65,19 +75,25 @@ final class TemplateReader {
             }
         }
         try {
-            GoTemplates all = GoTemplates.load(List.of(), clock, Limits.DEFAULT);
-            for (Map.Entry<String, String> text : new TreeMap<>(texts).entrySet()) {
-                GoTemplates extended = all.with(text.getKey(), text.getValue());
-                all =
-                        patterns.stream().anyMatch(glob -> matches(glob, text.getKey()))
-                                ? extended
-                                : all;
+            GoTemplates all =
+                    GoTemplates.ofTenant(tenant, clock, Limits.DEFAULT).with("tocsin.tmpl", LINKS);
+            for (boolean listed : List.of(false, true)) {
+                for (Map.Entry<String, String> text : new TreeMap<>(texts).entrySet()) {
+                    if (patterns.stream().anyMatch(glob -> matches(glob, text.getKey()))
+                            == listed) {
+                        all = all.with(text.getKey(), text.getValue());
+                    }
+                }
             }
             return Optional.of(new MarkedTemplates(all, new MustacheTemplates(Limits.DEFAULT)));
         } catch (TemplateException | IllegalArgumentException e) {
             top.problem("templates", String.valueOf(e.getMessage()));
             return Optional.empty();
         }
+    }
+
+    private GoTemplates load(List<Path> files) throws TemplateException {
+        return GoTemplates.load(files, clock, Limits.DEFAULT).with("tocsin.tmpl", LINKS);
     }
 
     private static boolean matches(String glob, String name) {

@@ -47,6 +47,11 @@ final class TimeIntervalReader {
     }
 
     static TimeInterval interval(Fields fields) {
+        return interval(fields, ZoneOffset.UTC);
+    }
+
+    /// @param location applies unless the interval has its own
+    static TimeInterval interval(Fields fields, ZoneId location) {
         var interval =
                 new TimeInterval(
                         times(fields),
@@ -54,12 +59,12 @@ final class TimeIntervalReader {
                         ranges(fields, "days_of_month", CalendarRanges::daysOfMonth),
                         ranges(fields, "months", CalendarRanges::months),
                         ranges(fields, "years", CalendarRanges::years),
-                        fields.parsed("location", TimeIntervalReader::zone).orElse(ZoneOffset.UTC));
+                        fields.parsed("location", TimeIntervalReader::zone).orElse(location));
         fields.done("time interval");
         return interval;
     }
 
-    private static ZoneId zone(String name) {
+    static ZoneId zone(String name) {
 
         try {
             return TimeZones.of(name);

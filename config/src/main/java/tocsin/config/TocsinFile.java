@@ -1,9 +1,11 @@
 package tocsin.config;
 
 import tocsin.alertmanagers.Alerting;
+import tocsin.config.internal.PerSource;
 import tocsin.http.Destinations;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.outbox.OutboxTerms;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleSettings.Downtime;
@@ -16,6 +18,7 @@ import tocsin.yaml.YamlReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -129,7 +132,7 @@ public final class TocsinFile {
     /// @param destinations the allowed addresses
     /// @param mustache overrides of receiver fields
     /// @param alerting external Alertmanagers
-    /// @param names validates the receiver names in `outbox` against the defined ones
+    /// @param names validates the receiver names in `outbox` and `on_call` against the defined ones
     public record Outgoing(
             OutboxTerms terms,
             Destinations destinations,
@@ -168,12 +171,20 @@ public final class TocsinFile {
     ///
     /// @param file the name for messages, and the base of relative paths
     public static Read read(Path file, String text, Problems problems) {
+        return read(file, text, problems, _ -> {});
+    }
+
+    /// Like [#read], with the section `on_call` and the complete escalation steps.
+    ///
+    /// @param sections receives the sections whose types are not API
+    public static Read read(Path file, String text, Problems problems, Consumer<Object> sections) {
         return YamlReader.read(file.toString(), text, problems)
                 .map(top -> read(file, Fields.of(top, problems)))
+                .map(found -> found.passOn(sections))
                 .orElse(Read.DEFAULTS);
     }
 
-    private static Read read(Path file, Fields top) {
+    private static WithOnCall<Read> read(Path file, Fields top) {
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("/"));
         List<String> globs =
                 top.texts("rule_files").stream()
@@ -181,12 +192,13 @@ public final class TocsinFile {
                         .toList();
         Evaluation evaluation =
                 top.fields("evaluation")
-                        .map(TocsinFile::evaluation)
+                        .map(fields -> evaluation(fields, folder))
                         .orElse(Read.DEFAULTS.evaluation());
         Labels external = externalLabels(top);
         Duration selfScrape =
                 top.fields("self_scrape").map(TocsinFile::selfScrape).orElse(DEFAULT_SELF_SCRAPE);
-        Outgoing outgoing = outgoing(top, new AlertingReader(folder).read(top));
+        OnCallReader onCall = OnCallReader.ofServer(top, folder);
+        Outgoing outgoing = outgoing(top, onCall, new AlertingReader(folder).read(top));
         Storages storages = new StoragesReader(folder).read(top);
         Otlp otlp = OtlpReader.read(top);
         SilenceSettings silences =
@@ -195,30 +207,33 @@ public final class TocsinFile {
         Scopes scopes =
                 top.fields("scopes").map(new ScopesReader(folder)::read).orElse(Scopes.DEFAULT);
         top.done("tocsin.yml");
-        return new Read(
-                globs,
-                evaluation,
-                external,
-                selfScrape,
-                outgoing,
-                storages,
-                otlp,
-                silences,
-                shadowRules,
-                scopes);
+        return new WithOnCall<>(
+                new Read(
+                        globs,
+                        evaluation,
+                        external,
+                        selfScrape,
+                        outgoing,
+                        storages,
+                        otlp,
+                        silences,
+                        shadowRules,
+                        scopes),
+                onCall.config(Map.of()));
     }
 
-    private static Outgoing outgoing(Fields top, Alerting alerting) {
-        OutboxReader.Read outbox = OutboxReader.read(top);
+    private static Outgoing outgoing(Fields top, OnCallReader onCall, Alerting alerting) {
+        OutboxReader.Read outbox = OutboxReader.read(top, onCall);
         return new Outgoing(
                 outbox.terms(),
                 DestinationsReader.read(top),
                 MustacheFields.read(top),
                 alerting,
-                outbox.names());
+                outbox.names().andThen(onCall::checkReceivers));
     }
 
-    private static Evaluation evaluation(Fields fields) {
+    private static Evaluation evaluation(Fields fields, Path folder) {
+        var _ = PerSource.read(fields, folder);
         Evaluation defaults = Read.DEFAULTS.evaluation();
         Duration interval = fields.duration("interval").orElse(defaults.interval());
         if (!interval.isPositive()) {

@@ -13,17 +13,6 @@ import java.util.function.Predicate;
 
 /// Keeps the server's files and credentials from a team's configuration.
 final class UntrustedFields {
-    /// With one of these, an integration decides who receives its requests.
-    private static final Set<String> DESTINATIONS =
-            Set.of(
-                    "url",
-                    "api_url",
-                    "app_url",
-                    "webhook_url",
-                    "smarthost",
-                    "http_config",
-                    "tls_config");
-
     private static final Set<String> HARMLESS_HTTP =
             Set.of(
                     "proxy_url",
@@ -88,11 +77,6 @@ final class UntrustedFields {
                     "the server's AWS credentials cannot be used here; set sigv4.access_key and"
                             + " sigv4.secret_key, and no profile");
         }
-    }
-
-    /// Whether credentials that an integration inherited could reach an address of its author.
-    static boolean choosesDestination(Fields integration) {
-        return integration.keys().stream().anyMatch(DESTINATIONS::contains);
     }
 
     /// The server's configuration, without the credentials in `global`.

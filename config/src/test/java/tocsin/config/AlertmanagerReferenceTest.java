@@ -32,6 +32,9 @@ final class AlertmanagerReferenceTest {
 
     private static final List<Key> KEYS = new ArrayList<>();
 
+    /// Twilio's keys, which are all additions and so not in the schema.
+    private static final List<String> TWILIO = new ArrayList<>();
+
     /// A documented key.
     ///
     /// @param parents the blocks from the top level down to it
@@ -77,7 +80,11 @@ final class AlertmanagerReferenceTest {
             } else if (line.startsWith("| `")) {
                 String[] cells = line.split("\\|");
                 for (var key : KEY.matcher(cells[1]).results().toList()) {
-                    KEYS.add(key(section + key.group(1), key.group(2) != null, cells[2]));
+                    if (section.equals("receivers.twilio_configs.")) {
+                        TWILIO.add(key.group(1));
+                    } else {
+                        KEYS.add(key(section + key.group(1), key.group(2) != null, cells[2]));
+                    }
                 }
             }
         }
@@ -145,6 +152,18 @@ final class AlertmanagerReferenceTest {
                     .as("an unknown key beside %s", key)
                     .contains("unknown field \"bogus\"");
         }
+    }
+
+    @Test
+    void theReaderKnowsEveryKeyOfTwilio() {
+        List<Shapes.Field> receivers = List.of(fieldOf("config", "receivers").orElseThrow());
+        String prefix = "twilio_configs: [{%s: x}], name";
+        assertThat(problemsWith(receivers, prefix.formatted("bogus"))).contains("unknown field");
+        assertThat(TWILIO)
+                .isNotEmpty()
+                .allSatisfy(key ->
+                        assertThat(problemsWith(receivers, prefix.formatted(key)))
+                                .doesNotContain("unknown field"));
     }
 
     private static String problemsWith(List<Shapes.Field> parents, String key) {

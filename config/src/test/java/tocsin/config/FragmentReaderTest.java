@@ -2,6 +2,7 @@ package tocsin.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.routing.Route;
+import tocsin.template.TemplateData;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
@@ -131,6 +133,46 @@ class FragmentReaderTest {
                 .containsExactly("default");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    email_configs: [{to: a@b, tls_config: {min_version: TLS12, insecure_skip_verify: false}}] |
+                    email_configs: [{to: a@b, smarthost: 'mail:25'}] |
+                    email_configs: [{to: a@b, smarthost: 'own:25'}] |
+                    email_configs: [{to: a@b, tls_config: {server_name: x}, auth_username: u, auth_password: p}] |
+                    slack_configs: [{http_config: {}}] |
+                    slack_configs: [{http_config: {follow_redirects: false}}] |
+                    email_configs: [{to: a@b, tls_config: {insecure_skip_verify: true}}] | tls_config.insecure_skip_verify
+                    email_configs: [{to: a@b, smarthost: 'own:25', auth_username: u}] | smarthost
+                    slack_configs: [{send_resolved: true, http_config: {proxy_url: 'http://team.example'}}] | http_config.proxy_url
+                    """)
+    void withheldCredentialsAreRefusedWithTheirCause(String integration, @Nullable String cause) {
+        String server =
+                BASE.replace(
+                        "global: {",
+                        "global: {smtp_auth_username: u, smtp_auth_password: p, slack_api_url:"
+                                + " 'http://chat.example', ");
+        var problems = new Problems();
+        var _ =
+                OfflineReader.with(Map.of())
+                        .read(Path.of("am.yml"), server, problems)
+                        .orElseThrow()
+                        .fragments()
+                        .orElseThrow()
+                        .read(
+                                ROUTES,
+                                "receivers: [{name: a, " + integration + "}]",
+                                Map.of(),
+                                problems);
+        if (cause == null) {
+            assertThat(problems.report()).isEmpty();
+        } else {
+            assertThat(problems.report()).contains("[0]." + cause + ": with this field");
+        }
+    }
+
     @Test
     void theServersCredentialsGoOnlyToTheServersAddresses() {
         String receiver = "receivers: [{name: a, opsgenie_configs: [%s]}]";
@@ -190,7 +232,54 @@ class FragmentReaderTest {
                                 new Problems())
                         .orElseThrow();
         assertThat(own.wording().templates().missing("{{ template \"a\" }}")).isEmpty();
-        assertThat(own.wording().templates().missing("{{ template \"b\" }}")).contains("b");
+        assertThat(own.wording().templates().missing("{{ template \"b\" }}")).isEmpty();
+    }
+
+    @Test
+    void aRootThatInheritsHasTheServersTemplatesAndGlobal() {
+        RoutingFragment root =
+                base.fragments()
+                        .orElseThrow()
+                        .readInheriting(
+                                new Source("base", "m/base/", Optional.empty(), true),
+                                "{route: {receiver: a}, receivers: [{name: a, opsgenie_configs:"
+                                        + " [{}]}]}",
+                                new Problems(),
+                                _ -> {})
+                        .orElseThrow();
+        assertThat(root.wording()).isSameAs(base.wording());
+    }
+
+    @Test
+    void anUploadHasMimirsFunctions() throws Exception {
+        var data =
+                TemplateData.of(
+                        new TemplateData.Facts(
+                                "r",
+                                "firing",
+                                List.of(),
+                                "",
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                ""));
+        String text =
+                read(UPLOAD, OWN)
+                        .wording()
+                        .templates()
+                        .expandText(
+                                """
+                                {{ tenantID }} {{ queryFromGeneratorURL "/graph?g0.expr=a+%2B+b&g0.tab=1" \
+                                | grafanaExploreURL "http://g" "ds" "now-1h" "now" | urlUnescape }}\
+                                """,
+                                data);
+        assertThat(text)
+                .isEqualTo(
+                        """
+                        shop http://g/explore?left={"range":{"from":"now-1h","to":"now"},"queries":[{"datasource":\
+                        {"type":"prometheus","uid":"ds"},"expr":"a + b","instant":false,"range":true,"refId":"A"}]}\
+                        """);
     }
 
     @Test

@@ -14,10 +14,12 @@ import tocsin.labels.Labels;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
+import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,10 +65,17 @@ public final class RuleTemplates implements TemplateExpander {
         this.kept = new ConcurrentHashMap<>();
     }
 
-    private RuleTemplates(RuleTemplates all, TemplateQueries queries) {
+    private RuleTemplates(RuleTemplates all, TemplateQueries queries, Labels source) {
         this.queries = queries;
         this.externalUrl = all.externalUrl;
-        this.externalLabels = all.externalLabels;
+        this.externalLabels =
+                source.isEmpty()
+                        ? all.externalLabels
+                        : () -> {
+                            var labels = all.externalLabels.get().toBuilder();
+                            source.forEachLabel(labels::set);
+                            return labels.build();
+                        };
         this.functions = all.functions;
         this.kept = all.kept;
     }
@@ -75,11 +84,31 @@ public final class RuleTemplates implements TemplateExpander {
     @Override
     public TemplateExpander templatesOf(RuleGroupSpec group) {
         if (group.scope().isEmpty()) {
-            return this;
+            return group.extensions().equals(RuleGroupSpec.Extensions.NONE)
+                    ? this
+                    : new RuleTemplates(this, queries.queriesOf(group), Labels.EMPTY);
         }
-        List<String> teams = group.scope().get().values();
-        var confined = new RuleTemplates(this, queries.queriesOf(group));
-        return (text, data) -> teams.contains(text) ? text : confined.expand(text, data);
+        Labels source = SourceGroups.sourceOf(group);
+        var teams = new ArrayList<>(group.scope().get().values());
+        teams.addAll(source.toMap().values());
+        var confined = new RuleTemplates(this, queries.queriesOf(group), source);
+        if (!SourceGroups.isOfTenant(group)) {
+            return (text, data) -> teams.contains(text) ? text : confined.expand(text, data);
+        }
+        // A template that names the tenant's label sees it, as that of any other team does.
+        String label = group.scope().get().label();
+        TemplateExpander labelled = templatesOf(group.inFile(""));
+        return (text, data) ->
+                HiddenLabels.isNamed(label, text) || teams.contains(text)
+                        ? labelled.expand(
+                                text,
+                                new Data(
+                                        data.rule(),
+                                        data.labels().with(label, teams.getFirst()),
+                                        data.value(),
+                                        data.histogram(),
+                                        data.atMillis()))
+                        : confined.expand(text, data);
     }
 
     /// Extends a syntax check for expressions to templates.
@@ -89,6 +118,12 @@ public final class RuleTemplates implements TemplateExpander {
             @Override
             public void check(String text) {
                 expressions.check(text);
+            }
+
+            @Override
+            public ExpressionSyntax ofGroup(
+                    String file, String group, RuleGroupSpec.Extensions extensions) {
+                return expressions.ofGroup(file, group, extensions);
             }
 
             @Override

@@ -8,6 +8,7 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.util.List;
 
@@ -52,7 +53,9 @@ public interface TemplateQueries {
 
             @Override
             public TemplateQueries queriesOf(RuleGroupSpec group) {
-                return group.scope().map(scope -> of(engine.forRulesOf(scope))).orElse(this);
+                return group.scope()
+                        .map(_ -> of(SourceGroups.engineOf(group, engine)))
+                        .orElse(this);
             }
         };
     }
