@@ -3,6 +3,8 @@ package tocsin.storage.chunk;
 import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.CorruptDataException;
 
+import java.util.Map;
+
 /// Chunk encodings, with Prometheus's ids.
 public enum Encoding {
     /// Floats, each XORed with the previous one.
@@ -11,6 +13,16 @@ public enum Encoding {
     HISTOGRAM(2),
     /// Native histograms with float counts.
     FLOAT_HISTOGRAM(3);
+
+    /// Prometheus's optional encodings, which Tocsin cannot read.
+    private static final Map<Integer, String> OF_PROMETHEUS =
+            Map.of(
+                    4,
+                    "XOR2, of the feature xor2-encoding",
+                    5,
+                    "histograms with start times, of the feature histograms-st-encoding",
+                    6,
+                    "float histograms with start times, of the feature histograms-st-encoding");
 
     private final int id;
 
@@ -27,6 +39,9 @@ public enum Encoding {
     ///
     /// @throws NewerVersionException if a later release added the encoding
     public static int requireNotNewer(int id) {
+        if (OF_PROMETHEUS.containsKey(id)) {
+            throw new NewerVersionException(unsupported(id));
+        }
         if (id > FLOAT_HISTOGRAM.id) {
             throw new NewerVersionException("chunk encoding", id, FLOAT_HISTOGRAM.id);
         }
@@ -43,7 +58,17 @@ public enum Encoding {
             case 3 -> FLOAT_HISTOGRAM;
             default ->
                     throw new CorruptDataException(
-                            "unknown chunk encoding " + id + ", expected 1 to 3");
+                            OF_PROMETHEUS.containsKey(id)
+                                    ? unsupported(id)
+                                    : "unknown chunk encoding " + id + ", expected 1 to 3");
         };
+    }
+
+    private static String unsupported(int id) {
+        return "Tocsin cannot read chunk encoding "
+                + id
+                + ", which Prometheus uses for "
+                + OF_PROMETHEUS.get(id)
+                + "; send such samples by remote write instead";
     }
 }

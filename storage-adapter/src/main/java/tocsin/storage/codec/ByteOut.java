@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /// A growable buffer that writes big-endian and LEB128 integers, as Prometheus's files use them.
@@ -26,6 +27,11 @@ public final class ByteOut {
     public ByteOut clear() {
         size = 0;
         return this;
+    }
+
+    /// Discards the bytes from `position` on.
+    public void truncate(int position) {
+        size = Objects.checkIndex(position, size + 1);
     }
 
     /// The number of bytes written.

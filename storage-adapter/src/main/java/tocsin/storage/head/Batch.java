@@ -2,6 +2,7 @@ package tocsin.storage.head;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.value.FloatHistogram;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 
 /// Samples that are validated against one window and committed together. Confined to one thread.
 ///
@@ -368,17 +370,23 @@ public final class Batch {
             listener.received(oldest);
         }
         long through = listener.evaluatedThrough();
-        if (oldest > through && conflicts.isEmpty()) {
-            return;
+        var report = new LateReport(head, listener::late, through);
+        if (oldest <= through) {
+            forEachSample((id, timestamp) -> {
+                if (!fromSender) {
+                    report.add(id, timestamp);
+                } else if (timestamp <= through) {
+                    report(id, timestamp, listener::lateFromSender);
+                }
+            });
         }
-        var report =
-                new LateReport(
-                        head, fromSender ? listener::lateFromSender : listener::late, through);
-        for (Log log : List.of(main, late)) {
-            for (int i = 0; i < log.floats; i++) {
-                report.add(log.refs[i], log.timestamps[i]);
-            }
-            log.histograms.forEach(each -> report.add(each.ref(), each.timestamp()));
+        if (fromSender && listener.wantsPunctual()) {
+            ObjLongConsumer<Labels> punctual = listener::punctualFromSender;
+            forEachSample((id, timestamp) -> {
+                if (timestamp > through) {
+                    report(id, timestamp, punctual);
+                }
+            });
         }
         conflicts.forEach(each -> report.add(each.series().id(), each.timestamp()));
         for (Replacement each : replacements) {
@@ -387,6 +395,26 @@ public final class Batch {
             }
         }
         report.flush();
+    }
+
+    private interface SampleVisitor {
+        void visit(int seriesId, long timestamp);
+    }
+
+    private void forEachSample(SampleVisitor visitor) {
+        for (Log log : List.of(main, late)) {
+            for (int i = 0; i < log.floats; i++) {
+                visitor.visit(log.refs[i], log.timestamps[i]);
+            }
+            log.histograms.forEach(each -> visitor.visit(each.ref(), each.timestamp()));
+        }
+    }
+
+    private void report(int seriesId, long timestamp, ObjLongConsumer<Labels> to) {
+        MemSeries series = head.byId(seriesId);
+        if (series != null) {
+            to.accept(series.labels(), timestamp);
+        }
     }
 
     /// Only a group's owner writes its `ALERTS`, so peers get those even if nothing changed here.

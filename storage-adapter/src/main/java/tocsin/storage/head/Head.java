@@ -289,6 +289,7 @@ public final class Head {
     /// Limits the series of each team from now on.
     public void limit(Quotas teams) {
         quotas = teams;
+        memory.shareBy(teams::label);
     }
 
     /// The number of series with a label value.

@@ -7,6 +7,7 @@ import tocsin.reason.Reason;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
 /// size when it is created, so its in-order samples are never rejected. Thread-safe.
@@ -22,12 +23,17 @@ final class SeriesMemory {
     /// advances while series fill it.
     private static final int LATE_SHARE = 64;
 
+    /// A whole team, and a metric of many teams, may hold this many times what one metric may.
+    private static final int LENIENCE = 4;
+
     private final MemoryPool pool;
     private final LabelIndex index;
     private final AtomicLong unloadedBytes = new AtomicLong();
 
     private final AtomicLong lateBytes = new AtomicLong();
     private final AtomicBoolean wasShort = new AtomicBoolean();
+
+    private volatile Supplier<String> teamLabel = () -> "";
 
     SeriesMemory(MemoryPool pool, LabelIndex index) {
         this.pool = pool;
@@ -39,13 +45,32 @@ final class SeriesMemory {
     }
 
     boolean fits(Labels labels, Admission admission) {
-        return pool.fits(metric(labels), estimate(labels), admission);
+        return pool.fits(held(labels, admission), estimate(labels), admission);
+    }
+
+    /// Tells teams apart by this label from now on; it is empty if there are none.
+    void shareBy(Supplier<String> label) {
+        teamLabel = label;
+    }
+
+    /// The bytes that count against a new series: those of its metric, but hardly any that other
+    /// teams hold. A team's own series count too, so that a flood of all its metrics leaves room.
+    private long held(Labels labels, Admission admission) {
+        long ofMetric = pool.usedBy(metric(labels));
+        String label = teamLabel.get();
+        if (label.isEmpty() || labels.get(label).isEmpty()) {
+            return ofMetric;
+        }
+        long ofTeam =
+                pool.used() * index.count(label, labels.get(label)) / Math.max(1, index.size());
+        long own = Math.clamp(ofTeam, ofMetric / LENIENCE, ofMetric);
+        return admission == Admission.NEW ? Math.max(own, ofTeam / LENIENCE) : own;
     }
 
     /// Returns the size of a new series, or throws if it does not fit.
     int admit(Labels labels, Admission admission) throws RefusedSeriesException {
         int bytes = estimate(labels);
-        if (!pool.fits(metric(labels), bytes, admission)) {
+        if (!pool.fits(held(labels, admission), bytes, admission)) {
             pool.reject(metric(labels));
             throw new RefusedSeriesException(
                     Reason.SERIES_LIMIT, "new series rejected: " + pool.explain(metric(labels)));

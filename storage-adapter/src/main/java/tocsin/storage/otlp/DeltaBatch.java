@@ -31,7 +31,9 @@ import java.util.function.Consumer;
 /// 2. Another member may have converted the previous point, and its sample may not be here yet. So
 ///    unless a point starts exactly at the last sample, all peers are asked for theirs. An
 ///    acknowledged sample is on two members, so one of those asked has it.
-/// 3. A point after the last sample is stored as that sample plus its delta.
+/// 3. A point after the last sample is stored as that sample plus its delta. If its period starts
+///    after that sample, the old total is repeated at the start, so that `increase` sees the rise
+///    however long the exporter was silent.
 /// 4. A point before the last sample was overtaken. The total of that time is repeated at its
 ///    timestamp, and its delta is added one millisecond after the last sample.
 ///
@@ -171,18 +173,16 @@ final class DeltaBatch {
             throws RefusedSeriesException, IOException {
         Total change = delta.change();
         if (totals.isEmpty()) {
-            // The start itself is the timestamp of the previous point, which may yet arrive.
-            long zeroAt = delta.start() + 1;
-            if (zerosAtStarts
-                    && delta.start() != 0
-                    && zeroAt < delta.at()
-                    && batch.takesStart(zeroAt)) {
-                store(zeroAt, change.zero(), totals);
+            if (zerosAtStarts) {
+                storeAtStart(delta, change.zero(), totals);
             }
             return store(delta.at(), change, totals);
         }
         Map.Entry<Long, Total> last = totals.lastEntry();
         if (delta.at() > last.getKey()) {
+            if (delta.start() > last.getKey()) {
+                storeAtStart(delta, last.getValue(), totals);
+            }
             return store(delta.at(), last.getValue().plus(change), totals);
         }
         Map.Entry<Long, Total> previous = totals.lowerEntry(delta.at());
@@ -198,6 +198,15 @@ final class DeltaBatch {
         return marked.isStored()
                 ? store(last.getKey() + 1, last.getValue().plus(change), totals)
                 : marked;
+    }
+
+    private void storeAtStart(Delta delta, Total total, NavigableMap<Long, Total> totals)
+            throws RefusedSeriesException, IOException {
+        // The start itself is the timestamp of the previous point, which may yet arrive.
+        long at = delta.start() + 1;
+        if (delta.start() != 0 && at < delta.at() && batch.takesStart(at)) {
+            store(at, total, totals);
+        }
     }
 
     private Verdict store(long at, Total total, NavigableMap<Long, Total> totals)

@@ -6,6 +6,7 @@ import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.otlp.OtlpPoint.Basis;
 import tocsin.storage.otlp.OtlpPoint.Buckets;
+import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +29,7 @@ final class OtlpPointReader {
     private long nanos;
     private int flags;
     private boolean tooMany;
+    private String error = "";
 
     OtlpPointReader(ProtoIn in) {
         this.in = in;
@@ -43,6 +45,9 @@ final class OtlpPointReader {
                     case SUMMARY -> summary();
                     case UNKNOWN -> throw new RefusedPointException("unknown metric type");
                 };
+        if (!error.isEmpty()) {
+            throw new RefusedPointException(error);
+        }
         if (tooMany) {
             throw new RefusedPointException("more than " + MAX_BUCKETS + " buckets");
         }
@@ -65,6 +70,7 @@ final class OtlpPointReader {
                 case 6 -> value = OptionalDouble.of((double) in.fixed64());
                 case 7 -> OtlpAttribute.readInto(attributes, in);
                 case 8 -> flags = (int) in.varint();
+                case OtlpJson.POINT_ERROR -> error = in.text();
                 default -> in.skip();
             }
         }
@@ -90,6 +96,7 @@ final class OtlpPointReader {
                 case 8 -> exemplar();
                 case 9 -> OtlpAttribute.readInto(attributes, in);
                 case 10 -> flags = (int) in.varint();
+                case OtlpJson.POINT_ERROR -> error = in.text();
                 default -> in.skip();
             }
         }
@@ -116,6 +123,7 @@ final class OtlpPointReader {
                 case 8 -> positive = buckets();
                 case 9 -> negative = buckets();
                 case 10 -> flags = (int) in.varint();
+                case OtlpJson.POINT_ERROR -> error = in.text();
                 case 11 -> exemplar();
                 case 14 -> zeroThreshold = in.f64();
                 default -> in.skip();
@@ -154,6 +162,7 @@ final class OtlpPointReader {
                 case 6 -> quantile(quantiles, values);
                 case 7 -> OtlpAttribute.readInto(attributes, in);
                 case 8 -> flags = (int) in.varint();
+                case OtlpJson.POINT_ERROR -> error = in.text();
                 default -> in.skip();
             }
         }

@@ -1,5 +1,6 @@
 package tocsin.storage.remote;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.ScopedExpressions;
@@ -30,15 +32,18 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Expressions evaluated by a server with Prometheus's HTTP API. Syntax is checked locally, so rule
-/// files load without the network.
+/// Expressions evaluated by a server with Prometheus's HTTP API, or by one for logs. PromQL is
+/// checked locally, so rule files load without the network. Other languages are passed on as
+/// written.
 ///
 /// Connection failures, 5xx and 429 fail over to the next server; query errors are final. A failure
 /// is never an empty result.
@@ -72,6 +77,36 @@ public final class RemoteExpressions implements Expressions {
     /// The scope whose matcher each selector gets.
     private final Optional<Scope> selected;
 
+    private final Dialect dialect;
+
+    /// What a storage's language and a group's keys add to a query.
+    ///
+    /// @param interval the range of a LogsQL query that has none
+    private record Dialect(
+            QueryLanguage language, Duration interval, RuleGroupSpec.Extensions keys) {
+        static final Dialect PLAIN =
+                new Dialect(
+                        QueryLanguage.PROMQL, Duration.ofMinutes(1), RuleGroupSpec.Extensions.NONE);
+
+        Dialect of(RuleGroupSpec group) {
+            return language.readsLogs() || group.extensions().changesRequests()
+                    ? new Dialect(language, group.interval().orElse(interval), group.extensions())
+                    : this;
+        }
+
+        String parameters() {
+            var form = new StringBuilder();
+            keys.parameters()
+                    .forEach((name, values) ->
+                            values.forEach(value ->
+                                    form.append('&')
+                                            .append(LogQueries.encoded(name))
+                                            .append('=')
+                                            .append(LogQueries.encoded(value))));
+            return form.toString();
+        }
+    }
+
     /// Expressions that the servers evaluate.
     public RemoteExpressions(QuerySettings settings, Transport transport, ParserOptions syntax) {
         this(settings, transport, syntax, MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
@@ -87,13 +122,16 @@ public final class RemoteExpressions implements Expressions {
         this.strictServers = ConcurrentHashMap.newKeySet();
         this.multiTenant = false;
         this.selected = Optional.empty();
+        this.dialect = Dialect.PLAIN;
     }
 
     private RemoteExpressions(
             RemoteExpressions other,
             Transport transport,
             boolean multiTenant,
-            Optional<Scope> selected) {
+            Optional<Scope> selected,
+            Dialect dialect) {
+        this.dialect = dialect;
         this.memory = other.memory;
         this.settings = other.settings;
         this.transport = transport;
@@ -106,27 +144,110 @@ public final class RemoteExpressions implements Expressions {
     /// Returns a copy whose groups name their scope in the header `X-Scope-OrgID`, and not in their
     /// selectors.
     public RemoteExpressions withTenants() {
-        return new RemoteExpressions(this, transport, true, selected);
+        return new RemoteExpressions(this, transport, true, selected, dialect);
+    }
+
+    /// Returns a copy for servers with another language.
+    public RemoteExpressions in(QueryLanguage language) {
+        return with(new Dialect(language, dialect.interval(), dialect.keys()));
+    }
+
+    private RemoteExpressions with(Dialect other) {
+        return new RemoteExpressions(this, transport, multiTenant, selected, other);
+    }
+
+    /// Copies for one group are equal, so that a reload leaves it running.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof RemoteExpressions that && identity().equals(that.identity());
+    }
+
+    @Override
+    public int hashCode() {
+        return identity().hashCode();
+    }
+
+    private List<Object> identity() {
+        return List.of(settings, transport, multiTenant, selected, dialect);
     }
 
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
+        RemoteExpressions own = with(dialect.of(group));
         return group.scope()
-                .<Expressions>map(scope -> new ScopedExpressions(this, scope, confinedTo(scope)))
-                .orElse(this);
+                .<Expressions>map(scope -> new ScopedExpressions(own, scope, own.confinedTo(scope)))
+                .orElse(own);
     }
 
     private RemoteExpressions confinedTo(Scope scope) {
         return multiTenant
-                ? new RemoteExpressions(this, transport.forTenants(scope), true, Optional.empty())
-                : new RemoteExpressions(this, transport, false, Optional.of(scope));
+                ? new RemoteExpressions(
+                        this, transport.forTenants(scope), true, Optional.empty(), dialect)
+                : new RemoteExpressions(this, transport, false, Optional.of(scope), dialect);
     }
 
     @Override
     public Expression compile(String text) {
-        Expr written = Parser.parse(text, syntax);
+        if (dialect.language().readsLogs()) {
+            return new Unparsed(text);
+        }
+        Expr written;
+        try {
+            written = Parser.parse(text, syntax);
+        } catch (IllegalArgumentException e) {
+            if (dialect.language() == QueryLanguage.METRICSQL && selected.isEmpty()) {
+                return new Unparsed(text);
+            }
+            throw e;
+        }
         return new Remote(
                 selected.map(scope -> ScopedSelectors.replace(written, scope)).orElse(written));
+    }
+
+    @Override
+    public Expression probe() {
+        return dialect.language().readsLogs()
+                ? compile(LogQueries.probe(dialect.language()))
+                : Expressions.super.probe();
+    }
+
+    private final class Unparsed implements Expression {
+        private final String query;
+
+        Unparsed(String query) {
+            this.query = query;
+        }
+
+        @Override
+        public String canonical() {
+            return query.strip();
+        }
+
+        @Override
+        public List<Sample> evaluate(long atMillis) throws EvaluationException {
+            Instant at = Instant.ofEpochMilli(atMillis);
+            QueryLanguage language = dialect.language();
+            if (!language.readsLogs()) {
+                return request(QueryRequest.instant(query, at), false);
+            }
+            String form = LogQueries.form(language, query, at, dialect.interval(), selected);
+            return request(
+                    server -> post(server, LogQueries.path(language), form),
+                    (server, response) ->
+                            LogQueries.read(
+                                    language, server, response, settings.partial(), atMillis));
+        }
+    }
+
+    @FunctionalInterface
+    private interface Call {
+        Transport.Answer send(URI server) throws IOException;
+    }
+
+    @FunctionalInterface
+    private interface Reading {
+        List<Sample> read(String server, Transport.Answer response)
+                throws IOException, EvaluationException;
     }
 
     private final class Remote implements Expression {
@@ -187,12 +308,19 @@ public final class RemoteExpressions implements Expressions {
 
     private List<Sample> request(QueryRequest request, boolean matrix) throws EvaluationException {
         String form = request.form() + "&timeout=" + settings.timeout().toMillis() + "ms";
+        return request(
+                server -> query(server, "api/v1/" + request.endpoint(), form),
+                (server, response) ->
+                        QueryAnswer.read(server, response, settings.partial(), matrix));
+    }
+
+    private List<Sample> request(Call call, Reading reading) throws EvaluationException {
         var failures = new StringBuilder();
         for (URI server : settings.servers()) {
             try {
-                Transport.Answer answer = query(server, request.endpoint(), form);
+                Transport.Answer answer = call.send(server);
                 if (answer.status() / 100 != 5 && answer.status() != 429) {
-                    return parse(server, answer, matrix);
+                    return parse(server, answer, reading);
                 }
                 failure(failures, server, RemoteErrors.describe(answer.status(), answer.body()));
             } catch (IOException e) {
@@ -205,11 +333,11 @@ public final class RemoteExpressions implements Expressions {
         throw new EvaluationException("query failed on all servers: " + failures);
     }
 
-    private List<Sample> parse(URI server, Transport.Answer response, boolean matrix)
+    private List<Sample> parse(URI server, Transport.Answer response, Reading reading)
             throws IOException, EvaluationException {
         try (MemoryLease lease = memory.lease()) {
             lease.grow(PARSED_SIZE * response.body().length);
-            return QueryAnswer.read(Transport.shown(server), response, settings.partial(), matrix);
+            return reading.read(Transport.shown(server), response);
         } catch (MemoryLimitException e) {
             throw tooLarge(e);
         }
@@ -240,10 +368,12 @@ public final class RemoteExpressions implements Expressions {
     }
 
     private Transport.Answer post(URI server, String endpoint, String form) throws IOException {
+        var headers = new HashMap<>(dialect.keys().headers());
+        headers.putAll(HEADERS);
         return transport.post(
-                StorageUrls.resolve(server, "api/v1/" + endpoint, null),
-                HEADERS,
-                form.getBytes(StandardCharsets.UTF_8),
+                StorageUrls.resolve(server, endpoint, null),
+                headers,
+                (form + dialect.parameters()).getBytes(StandardCharsets.UTF_8),
                 settings.timeout());
     }
 

@@ -63,13 +63,15 @@ final class ArrivalsTest {
     }
 
     @Test
-    void theOldestAndNewestMissedSamplesAreLateOnlyOnce() {
+    void theMissedSamplesOfASenderAreLateOnlyOnce() {
         var samples = List.of(up(-20), up(-30), up(-10), up(0), up(10));
         assertThat(store.append(samples)).isEmpty();
         assertThat(store.append(samples)).isEmpty();
         assertThat(arrivals.received).containsExactly(THROUGH - 30);
         assertThat(arrivals.late)
-                .containsExactly(new Late(UP, THROUGH - 30), new Late(UP, THROUGH));
+                .extracting(Late::timestamp)
+                .containsExactlyInAnyOrder(THROUGH - 30, THROUGH - 20, THROUGH - 10, THROUGH);
+        assertThat(arrivals.punctual).containsExactly(THROUGH + 10);
         assertThat(arrivals.lateFromSenders).isEqualTo(arrivals.late);
     }
 

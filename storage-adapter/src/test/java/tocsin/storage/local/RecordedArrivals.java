@@ -11,6 +11,7 @@ public final class RecordedArrivals implements ArrivalListener {
     public final List<Long> received = new CopyOnWriteArrayList<>();
     public final List<Late> late = new CopyOnWriteArrayList<>();
     public final List<Late> lateFromSenders = new CopyOnWriteArrayList<>();
+    public final List<Long> punctual = new CopyOnWriteArrayList<>();
     private final long through;
 
     /// One report of a late sample.
@@ -41,5 +42,15 @@ public final class RecordedArrivals implements ArrivalListener {
     public void lateFromSender(Labels series, long timestamp) {
         late(series, timestamp);
         lateFromSenders.add(new Late(series, timestamp));
+    }
+
+    @Override
+    public boolean wantsPunctual() {
+        return !lateFromSenders.isEmpty();
+    }
+
+    @Override
+    public void punctualFromSender(Labels series, long timestamp) {
+        punctual.add(timestamp);
     }
 }

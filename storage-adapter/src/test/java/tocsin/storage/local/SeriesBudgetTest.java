@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.quota.Limit;
+import tocsin.quota.Limits;
+import tocsin.quota.Quotas;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.SampleOrigin;
@@ -65,6 +68,45 @@ final class SeriesBudgetTest {
         try (var store = open(SMALL)) {
             assertThat(store.unloadedBytes()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void aTeamsFloodLeavesOthersTheSameMetrics(int metrics) throws Exception {
+        try (var store = open(10 * SMALL)) {
+            store.limit(
+                    new Quotas() {
+                        @Override
+                        public String label() {
+                            return "team";
+                        }
+
+                        @Override
+                        public Limits limitsOf(String team) {
+                            return Limits.NONE;
+                        }
+
+                        @Override
+                        public void reached(String team, Limit limit) {}
+                    });
+            assertThat(store.append(ofTeam("bank", metrics, 3_000))).isNotEmpty();
+            assertThat(store.append(ofTeam("shop", metrics, 15))).isEmpty();
+            assertThat(store.append(ofTeam("bank", metrics, 3_000))).isNotEmpty();
+        }
+        try (var store = open(10 * SMALL)) {
+            assertThat(store.unloadedBytes()).isZero();
+        }
+    }
+
+    private static List<Sample> ofTeam(String team, int metrics, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i ->
+                        new Sample(
+                                Labels.of(
+                                        "__name__", "m" + i % metrics, "id", "" + i, "team", team),
+                                NOW.toEpochMilli(),
+                                i))
+                .toList();
     }
 
     @Test

@@ -29,8 +29,10 @@ import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
+import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -287,7 +289,7 @@ final class OtlpDeltaTest {
         }
 
         assertThat(samples("classic_bucket", Matcher.equal("le", "2")))
-                .isEqualTo(Map.of(1000L, 1.0, 2000L, 1.0, 3000L, 5.0, 3001L, 9.0));
+                .isEqualTo(Map.of(1000L, 1.0, 2000L, 1.0, 2001L, 1.0, 3000L, 5.0, 3001L, 9.0));
         assertThat(samples("classic_count").lastEntry().getValue()).isEqualTo(27.0);
         assertThat(samples("classic_sum").lastEntry().getValue()).isEqualTo(30.0);
         assertThat(samples("native").lastEntry().getValue())
@@ -319,5 +321,31 @@ final class OtlpDeltaTest {
 
         assertThat(samples("orders_total"))
                 .isEqualTo(Map.of(1000L, 0.0, 1001L, 0.0, 2000L, 3.0, 2001L, 7.0));
+    }
+
+    @Test
+    void thePreviousTotalIsRepeatedAtTheStartOfAPointAfterAGap() throws Exception {
+        write(0, orders(1, 3));
+        unsettled.add(MEMBERS.get(0));
+        for (int second : new int[] {300, 300, 301}) {
+            assertThat(write(1, orders(second, 1))).isEqualTo(STORED);
+        }
+        assertThat(samples("orders_total"))
+                .isEqualTo(Map.of(1000L, 3.0, 299_001L, 3.0, 300_000L, 4.0, 301_000L, 5.0));
+    }
+
+    @Test
+    void anUnreadableJsonPointIsReportedAndTheNextIsStored() throws Exception {
+        String json =
+                """
+                {"resourceMetrics": [{"scopeMetrics": [{"metrics": [{"name": "orders", "sum": {
+                  "aggregationTemporality": 1, "isMonotonic": true, "dataPoints": [
+                    {"asInt": "many", "attributes": []}, {"asInt": 2, "timeUnixNano": %d000000}]}}]}]}]}
+                """
+                        .formatted(NOW);
+        byte[] request = OtlpJson.toProtobuf(json.getBytes(StandardCharsets.UTF_8), _ -> {});
+        assertThat(write(1, request).toString())
+                .contains("rejected=1", "expected a 64-bit integer");
+        assertRisesTo(2);
     }
 }

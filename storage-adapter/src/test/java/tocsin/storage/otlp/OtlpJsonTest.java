@@ -115,21 +115,64 @@ final class OtlpJsonTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    {'asInt':1.5}|a 64-bit integer
+                    {'asInt':'many'}|a 64-bit integer
                     {'asInt':'1e999999999'}|a 64-bit integer
                     {'timeUnixNano':-1}|an unsigned 64-bit integer
                     {'asDouble':{}}|a number
                     {'attributes':{}}|an array
                     {'attributes':[{'key':1}]}|a string
-                    {'exemplars':[{'traceId':'xyz'}]}|a hexadecimal string
-                    null|an object
                     """)
-    void aWrongValueIsNamedWithItsPath(String point, String expected) {
-        assertThatThrownBy(() -> point(point))
-                .hasMessageStartingWith(
+    void aWrongValueRejectsItsPointWithItsPath(String point, String expected) throws Exception {
+        var points =
+                parse(GAUGE.formatted(point + ",{'asInt':7}"))
+                        .getResourceMetrics(0)
+                        .getScopeMetrics(0)
+                        .getMetrics(0)
+                        .getGauge()
+                        .getDataPointsList();
+        assertThat(
+                        points.getFirst()
+                                .getUnknownFields()
+                                .getField(OtlpJson.POINT_ERROR)
+                                .getLengthDelimitedList()
+                                .getFirst()
+                                .toStringUtf8())
+                .startsWith(
                         "json: expected "
                                 + expected
                                 + " at /resourceMetrics/0/scopeMetrics/0/metrics/0/gauge/dataPoints/0");
+        assertThat(points.get(1).getAsInt()).isEqualTo(7);
+    }
+
+    @Test
+    void aWrongValueOutsideAPointIsNamedWithItsPath() {
+        assertThatThrownBy(() -> point("null"))
+                .hasMessage(
+                        "json: expected an object at"
+                            + " /resourceMetrics/0/scopeMetrics/0/metrics/0/gauge/dataPoints/0");
+    }
+
+    @Test
+    void aNumberThatIsNoLongIsReadAsADouble() throws Exception {
+        NumberDataPoint point =
+                point(
+                        "{'asInt':1.5,'attributes':[{'value':{'intValue':1e21}},{'value':{'int_value':'1e300'}}]}");
+        assertThat(point.getAsDouble()).isEqualTo(1.5);
+        assertThat(point.getAttributesList())
+                .map(each -> each.getValue().getDoubleValue())
+                .containsExactly(1e21, 1e300);
+    }
+
+    @Test
+    void anIdMayBeBase64AndAWrongExemplarIsLeftOut() throws Exception {
+        NumberDataPoint point =
+                point(
+                        "{'exemplars':[{'traceId':'xyz','other':[{}]},{'traceId':'AAECAwQFBgcICQoLDA0ODw==','spanId':'AAECAwQFBgc'}],'asInt':1}");
+        assertThat(point.getAsInt()).isEqualTo(1);
+        assertThat(point.getExemplarsList())
+                .flatMap(each -> List.of(each.getTraceId(), each.getSpanId()))
+                .map(id -> HexFormat.of().formatHex(id.toByteArray()))
+                .containsExactly("000102030405060708090a0b0c0d0e0f", "0001020304050607");
     }
 
     @Test

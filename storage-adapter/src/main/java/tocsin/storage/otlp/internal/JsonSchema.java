@@ -94,7 +94,15 @@ final class JsonSchema {
     /// A field of a message.
     ///
     /// @param scalar null if the field holds the message `type`
-    record Field(int number, String type, @Nullable Scalar scalar, boolean repeated) {}
+    record Field(int number, String type, @Nullable Scalar scalar, boolean repeated) {
+        boolean isDataPoint() {
+            return type.endsWith("DataPoint");
+        }
+
+        boolean isExemplar() {
+            return type.equals("Exemplar");
+        }
+    }
 
     private JsonSchema() {}
 

@@ -21,11 +21,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /// Translates OTLP requests from JSON to protobuf, so that both encodings have one decoder, and
 /// writes the JSON responses. Unknown fields are ignored, as the specification requires.
+///
+/// A wrong value costs as little as possible: its exemplar is left out, or its data point is
+/// replaced by a [#POINT_ERROR]. Only elsewhere does it make the request malformed.
 public final class OtlpJson {
+    /// The number of a field that OTLP does not have. It says why a data point is unreadable.
+    public static final int POINT_ERROR = 1 << 20;
+
     /// The limit of a protobuf request.
     private static final int MAX_BYTES = 32 << 20;
 
@@ -48,6 +55,15 @@ public final class OtlpJson {
     private final LongConsumer memory;
     private final ByteOut out = new ByteOut(4096);
     private int reserved = 4096;
+
+    /// Valid JSON that does not fit its field.
+    private static final class WrongValueException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        WrongValueException(String message) {
+            super(message);
+        }
+    }
 
     private OtlpJson(JsonParser json, LongConsumer memory) {
         this.json = json;
@@ -110,6 +126,13 @@ public final class OtlpJson {
             Field field = fields.get(name);
             if (json.nextToken() == JsonToken.VALUE_NULL || field == null) {
                 json.skipChildren();
+            } else if (isDoubleInIntegerField(field)) {
+                value(
+                        Objects.requireNonNull(
+                                fields.get(
+                                        field.scalar() == Scalar.INT64
+                                                ? "doubleValue"
+                                                : "asDouble")));
             } else if (!field.repeated()) {
                 value(field);
             } else if (json.isExpectedStartArrayToken()) {
@@ -119,6 +142,27 @@ public final class OtlpJson {
             } else {
                 throw expected("an array");
             }
+        }
+    }
+
+    /// JavaScript has one type of number, and its SDK sends any whole one as an integer.
+    private boolean isDoubleInIntegerField(Field field) throws IOException {
+        if (field.scalar() != Scalar.INT64 && field.scalar() != Scalar.SFIXED64) {
+            return false;
+        }
+        try {
+            var _ = integer(json.getText()).longValueExact();
+            return false;
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            return Double.isFinite(numberOrNaN(json.getText()));
+        }
+    }
+
+    private static double numberOrNaN(String text) {
+        try {
+            return Double.parseDouble(text);
+        } catch (NumberFormatException _) {
+            return Double.NaN;
         }
     }
 
@@ -145,9 +189,27 @@ public final class OtlpJson {
 
     /// The length is known only afterwards, so it is a varint that is padded to four bytes.
     private void message(Field field) throws IOException {
+        int start = out.size();
         int at = tag(field.number(), ProtoIn.BYTES).size();
         out.u32(0);
-        fields(field.type());
+        boolean isObject = json.isExpectedStartObjectToken();
+        int depth = json.getParsingContext().getNestingDepth();
+        try {
+            fields(field.type());
+        } catch (WrongValueException e) {
+            if (!isObject || !(field.isDataPoint() || field.isExemplar())) {
+                throw e;
+            }
+            while (json.getParsingContext().getNestingDepth() >= depth) {
+                json.nextToken();
+            }
+            if (field.isExemplar()) {
+                out.truncate(start);
+                return;
+            }
+            out.truncate(at + Integer.BYTES);
+            tag(POINT_ERROR, ProtoIn.BYTES).text("json: " + e.getMessage());
+        }
         int length = out.size() - at - Integer.BYTES;
         int groups =
                 (length & 0x7f) << 24
@@ -166,11 +228,8 @@ public final class OtlpJson {
         String text = json.getText();
         switch (type) {
             case STRING -> tag(number, ProtoIn.BYTES).text(text);
-            case HEX -> bytes(number, HexFormat.of().parseHex(text));
-            case BASE64 ->
-                    bytes(
-                            number,
-                            Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/')));
+            case HEX -> bytes(number, id(text));
+            case BASE64 -> bytes(number, base64(text));
             case BOOL -> tag(number, ProtoIn.VARINT).uvarint(bool(text));
             case TEMPORALITY -> tag(number, ProtoIn.VARINT).uvarint(temporality(text));
             case INT64 -> tag(number, ProtoIn.VARINT).uvarint(integer(text).longValueExact());
@@ -180,6 +239,19 @@ public final class OtlpJson {
             case SFIXED64 -> fixed(number, integer(text).longValueExact());
             case DOUBLE -> fixed(number, Double.doubleToRawLongBits(Double.parseDouble(text)));
         }
+    }
+
+    /// The specification asks for hexadecimal IDs, but protobuf's own JSON printers write Base64.
+    /// For 8 or 16 bytes that has 11, 12, 22 or 24 characters, so the length tells them apart.
+    private static byte[] id(String text) {
+        return switch (text.length()) {
+            case 11, 12, 22, 24 -> base64(text);
+            default -> HexFormat.of().parseHex(text);
+        };
+    }
+
+    private static byte[] base64(String text) {
+        return Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/'));
     }
 
     private static int bool(String text) {
@@ -246,9 +318,8 @@ public final class OtlpJson {
         };
     }
 
-    private CorruptDataException expected(String what) {
+    private WrongValueException expected(String what) {
         String path = json.getParsingContext().pathAsPointer().toString();
-        return new CorruptDataException(
-                "json: expected " + what + (path.isEmpty() ? "" : " at " + path));
+        return new WrongValueException("expected " + what + (path.isEmpty() ? "" : " at " + path));
     }
 }

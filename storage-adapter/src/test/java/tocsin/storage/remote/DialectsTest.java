@@ -1,0 +1,207 @@
+package tocsin.storage.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Scope;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.Expressions;
+import tocsin.rules.QueryLanguage;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.storage.remote.QuerySettings.PartialAnswers;
+
+import java.net.URI;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Queries in the languages that are passed on, and the keys that vmalert's groups add to them.
+class DialectsTest {
+    private static final long AT = Instant.parse("2026-01-01T00:10:00Z").toEpochMilli();
+    private static final Scope SHOP = Scope.of("namespace", "sh\"op");
+
+    private final List<String> requests = new ArrayList<>();
+    private Map<String, String> headers;
+    private int status = 200;
+    private String body = vector("");
+
+    private static String vector(String result) {
+        return "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":["
+                + result
+                + "]}}";
+    }
+
+    private RemoteExpressions storage(QueryLanguage language) {
+        var settings =
+                new QuerySettings(
+                        List.of(URI.create("http://a"), URI.create("http://b")),
+                        Duration.ofSeconds(7),
+                        PartialAnswers.FAIL);
+        Transport transport =
+                (target, sent, form, _) -> {
+                    requests.add(
+                            target.getPath()
+                                    + " "
+                                    + URLDecoder.decode(new String(form, UTF_8), UTF_8));
+                    headers = sent;
+                    return new Transport.Answer(status, "", "", body.getBytes(UTF_8));
+                };
+        return new RemoteExpressions(settings, transport, ParserOptions.SERVER).in(language);
+    }
+
+    private static RuleGroupSpec group(Optional<Scope> team, RuleGroupSpec.Extensions keys) {
+        return new RuleGroupSpec(
+                "f",
+                "g",
+                Optional.of(Duration.ofMinutes(2)),
+                Optional.empty(),
+                0,
+                List.of(),
+                team,
+                keys);
+    }
+
+    private static Expressions ofShop(Expressions storage) {
+        return storage.expressionsOf(group(Optional.of(SHOP), RuleGroupSpec.Extensions.NONE));
+    }
+
+    private List<Sample> evaluate(QueryLanguage language, String query) throws EvaluationException {
+        return storage(language)
+                .expressionsOf(group(Optional.empty(), RuleGroupSpec.Extensions.NONE))
+                .compile(query)
+                .evaluate(AT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "error | count()",
+                "\"a\\\" _time:5m\" | count()",
+                "# _time:5m\nerror",
+                "start_time:5 | count()",
+                "* | filter _time:5m",
+                "`\\` | `_time:`"
+            })
+    void logsQlWithoutATimeFilterReadsOneInterval(String query) throws Exception {
+        evaluate(QueryLanguage.LOGSQL, query);
+        assertThat(requests)
+                .containsExactly(
+                        "/select/logsql/stats_query query="
+                                + query
+                                + "&time=2026-01-01T00:10:00Z&start=2026-01-01T00:08:00Z&end=2026-01-01T00:10:00Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "_time:5m | count()",
+                "~\"a|b\" (_time:5m)",
+                "# it's late\n_time:1h",
+                "id:in(* | fields id) _time:5m"
+            })
+    void aTimeFilterIsNotCutDown(String query) throws Exception {
+        evaluate(QueryLanguage.LOGSQL, query);
+        assertThat(requests).singleElement().asString().endsWith("&time=2026-01-01T00:10:00Z");
+    }
+
+    @Test
+    void logsQlResultsHaveTheLabelsOfVmalert() throws Exception {
+        body =
+                vector(
+                        """
+                        {"metric":{"__name__":"count(*)","k8s.pod":"p","missing":""},"value":[1,"3"]},
+                        {"metric":{"__name__":"max"},"value":[1,""]}\
+                        """);
+        assertThat(evaluate(QueryLanguage.LOGSQL, "*"))
+                .containsExactly(
+                        new Sample(Labels.of("k8s_pod", "p", "stats_result", "count(*)"), AT, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    LOGSQL | 200 | {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[1,"oops"]}]}} | no number: oops
+                    LOGSQL | 200 | {"status":"success","data":{"resultType":"vector","result":[{"metric":{"_time":"x"},"value":[1,"1"]}]}} | label _time
+                    LOGSQL | 422 | {"status":"error","error":"missing stats pipe"} | a: status 422
+                    LOGQL | 400 | parse error at line 1 | a: status 400: parse error
+                    LOGQL | 200 | {"status":"success","data":{"resultType":"streams","result":[]}} | selects lines
+                    LOGQL | 200 | {"status":"success","warnings":["limit reached; returning partial results"]} | partial response
+                    """)
+    void anUnusableResponseFailsTheRuleAtOnce(
+            QueryLanguage language, int code, String response, String error) {
+        status = code;
+        body = response;
+        assertThatThrownBy(() -> evaluate(language, "x")).hasMessageContaining(error);
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void theProbeIsInTheLanguageOfTheStorage() throws Exception {
+
+        storage(QueryLanguage.LOGQL).probe().evaluate(AT);
+        assertThat(requests)
+                .containsExactly("/loki/api/v1/query query=vector(1)&time=2026-01-01T00:10:00Z");
+    }
+
+    @Test
+    void aTeamIsConfinedByTheServerOrNotEvaluated() throws Exception {
+        ofShop(storage(QueryLanguage.LOGSQL)).compile("*").evaluate(AT);
+        assertThat(requests.getLast()).endsWith("&extra_filters={\"namespace\":\"sh\\\"op\"}");
+
+        storage(QueryLanguage.LOGQL)
+                .withTenants()
+                .expressionsOf(
+                        group(
+                                Optional.of(Scope.of("tenant", "shop")),
+                                RuleGroupSpec.Extensions.NONE))
+                .compile("x")
+                .evaluate(AT);
+        assertThat(headers).containsEntry("X-Scope-OrgID", "shop");
+
+        assertThatThrownBy(() -> ofShop(storage(QueryLanguage.LOGQL)).compile("x").evaluate(AT))
+                .hasMessageContaining("multi_tenant");
+        assertThatThrownBy(() -> ofShop(storage(QueryLanguage.METRICSQL)).compile("a default 0"))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(requests).hasSize(2);
+    }
+
+    @Test
+    void metricsQlIsPassedOnWithTheKeysOfItsGroup() throws Exception {
+        var keys =
+                new RuleGroupSpec.Extensions(
+                        false,
+                        Optional.empty(),
+                        Map.of("extra_label", List.of("a=1", "b=2")),
+                        Map.of("X-Key", "k"));
+        RemoteExpressions storage = storage(QueryLanguage.METRICSQL);
+        Expressions own = storage.expressionsOf(group(Optional.empty(), keys));
+
+        own.compile("rate(a) default 0").evaluate(AT);
+
+        assertThat(requests)
+                .singleElement()
+                .asString()
+                .startsWith("/api/v1/query query=rate(a) default 0&")
+                .endsWith("&extra_label=a=1&extra_label=b=2");
+        assertThat(headers).containsEntry("X-Key", "k");
+        assertThat(own)
+                .isEqualTo(storage.expressionsOf(group(Optional.empty(), keys)))
+                .isNotEqualTo(storage);
+    }
+}
