@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -29,12 +30,18 @@ import java.util.function.Predicate;
 /// writes a minute. A crash can thus shorten an alert's lifetime by half, but never loses it.
 /// [DeferredExpiryWriter] makes members agree on the final expiry.
 public final class AlertStore {
+    private static final String COLLISION = "fingerprint_collision";
+
     private final ReplicatedMap<AlertKey, Alert> map;
     private final EventLoop loop;
     private final String self;
     private final AlertLimits limits;
     private final AlertPool pool;
     private final AlertTable known = new AlertTable();
+
+    /// The labels of the alerts that have [#COLLISION], by those that were sent.
+    private final Map<Labels, Labels> collided = new HashMap<>();
+
     private final TeamAlerts teams = new TeamAlerts(known::forEach);
     private final List<Listener> listeners = new ArrayList<>();
     private final DeferredExpiryWriter deferredExpiry;
@@ -143,7 +150,8 @@ public final class AlertStore {
         List<CompletableFuture<Void>> awaited = new ArrayList<>(0);
         int rejected = 0;
         Instant now = loop.now();
-        for (Alert each : posted) {
+        for (Alert sent : posted) {
+            Alert each = distinct(sent);
             Tracked before = known.get(each.labels().fingerprintBits());
             if (before != null && !held.isEmpty()) {
                 endHoldForUpdate(before);
@@ -166,9 +174,30 @@ public final class AlertStore {
                 .thenApply(_ -> rejectedTotal);
     }
 
+    /// Everything is keyed by fingerprint, and anyone can construct a collision. So an alert whose
+    /// fingerprint belongs to other labels gets one more label, and keeps it while it is known.
+    private Alert distinct(Alert alert) {
+        Tracked holder = known.get(alert.labels().fingerprintBits());
+        if (holder == null ? collided.isEmpty() : holder.alert().labels().equals(alert.labels())) {
+            return alert;
+        }
+        Labels earlier = collided.get(alert.labels());
+        if (earlier != null || holder == null) {
+            return earlier == null ? alert : alert.labelled(earlier);
+        }
+        for (int number = 1; ; number++) {
+            Labels labels = alert.labels().with(COLLISION, String.valueOf(number));
+            Tracked other = known.get(labels.fingerprintBits());
+            if (other == null || other.alert().labels().equals(labels)) {
+                return alert.labelled(labels);
+            }
+        }
+    }
+
     /// Stores a rule's alert in place of every member's version, so that it keeps its own times
     /// even if they overlap another occurrence. Returns false if a limit rejected it.
-    public boolean replace(Alert alert) {
+    public boolean replace(Alert sent) {
+        Alert alert = distinct(sent);
         Tracked before = known.get(alert.fingerprint());
         if (before == null) {
             var _ = putFromRules(List.of(alert));
@@ -304,6 +333,9 @@ public final class AlertStore {
             known.put(entry);
             limits.added(alert);
             teams.added(entry);
+            if (!alert.labels().get(COLLISION).isEmpty()) {
+                collided.put(alert.labels().without(List.of(COLLISION)), alert.labels());
+            }
         }
         Instant now = loop.now();
         Instant heldUntil = entry.alert().endsAt();
@@ -338,6 +370,10 @@ public final class AlertStore {
             pool.forget(key.bits());
             limits.removed(entry);
             teams.removed(entry);
+            if (!collided.isEmpty()) {
+                Labels labels = entry.alert().labels();
+                collided.remove(labels.without(List.of(COLLISION)), labels);
+            }
             listeners.forEach(listener -> listener.forgotten(entry));
         }
     }

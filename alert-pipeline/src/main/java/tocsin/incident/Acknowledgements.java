@@ -106,4 +106,20 @@ public final class Acknowledgements {
                 : map.put(alert.fingerprint(), known.get().withdraw(by, loop.now()))
                         .thenApply(_ -> true);
     }
+
+    /// The firing or resolved alert with this fingerprint, if it is known.
+    Optional<Alert> alert(Fingerprint id) {
+        return Optional.ofNullable(alerts.apply(id));
+    }
+
+    /// When the acknowledgement of an alert's current occurrence will expire, or has expired.
+    Optional<Instant> expiry(Fingerprint id) {
+        return map.get(id)
+                .filter(ack ->
+                        !ack.withdrawn()
+                                && alert(id)
+                                        .filter(alert -> alert.startsAt().isAfter(ack.episode()))
+                                        .isEmpty())
+                .map(Acknowledgement::until);
+    }
 }

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// When a receiver was notified of the firing alerts of a group.
+/// When the escalations of the firing alerts of a group started.
 ///
-/// @param since the first notification of each alert
-/// @param at the last notification
+/// @param since the first flush that had each alert unmuted
+/// @param at the last write
 public record Incident(Map<Fingerprint, Instant> since, Instant at) {
     static final Incident NEW = new Incident(Map.of(), Instant.EPOCH);
 
@@ -26,10 +26,10 @@ public record Incident(Map<Fingerprint, Instant> since, Instant at) {
         return new Incident(left, at);
     }
 
-    /// The state after a notification of exactly these firing alerts.
-    Incident notified(Set<Fingerprint> firing, Instant now) {
-        Map<Fingerprint, Instant> after = HashMap.newHashMap(firing.size());
-        firing.forEach(alert -> after.put(alert, since.getOrDefault(alert, now)));
-        return new Incident(after, now);
+    /// A copy that also has these alerts. Those that it has keep their time.
+    Incident with(Set<Fingerprint> firing, Instant start, Instant now) {
+        var all = new HashMap<>(since);
+        firing.forEach(alert -> all.putIfAbsent(alert, start));
+        return new Incident(all, now);
     }
 }

@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The replicated map `incidents`. The newest write wins, because one member at a time notifies for
-/// a group.
+/// The replicated map `incidents`. The newest write wins. Members write the same times, and
+/// [Escalations] restores one that a member with an old copy has postponed.
 public final class IncidentSchema implements MapSchema<IncidentKey, Incident> {
     private static final int VERSION = 1;
 
     private final Duration retention;
 
-    /// A schema that keeps incidents for `retention` after the last notification.
+    /// A schema that keeps incidents for `retention` after the last write.
     public IncidentSchema(Duration retention) {
         this.retention = retention;
     }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Applies inhibition rules. It keeps every firing source for each rule and each combination of
 /// `equal` values, so that one source resolving does not hide another.
@@ -22,6 +23,7 @@ public final class Inhibitor {
     private static final Roles NONE = new Roles(List.of(), List.of());
 
     private final List<RuleSources> rules;
+    private final Predicate<Alert> exempt;
     private final FingerprintMap<Roles> roles = new FingerprintMap<>();
     private final Map<Roles, Roles> equalRoles = new HashMap<>();
 
@@ -57,23 +59,27 @@ public final class Inhibitor {
             }
         }
 
-        private Optional<Fingerprint> source(Labels target, Instant now) {
+        private Optional<Fingerprint> source(Labels target, Instant now, Predicate<Alert> exempt) {
             if (pure.isEmpty() && bothSided.isEmpty()) {
                 return Optional.empty();
             }
             List<String> common = rule.common(target);
-            Optional<Fingerprint> found = firing(pure.get(common), target, now);
+            Optional<Fingerprint> found = firing(pure.get(common), target, now, exempt);
             return found.isPresent() || bothSided.isEmpty() || rule.isSource(target)
                     ? found
-                    : firing(bothSided.get(common), target, now);
+                    : firing(bothSided.get(common), target, now, exempt);
         }
 
         private Optional<Fingerprint> firing(
-                @Nullable Map<Fingerprint, Tracked> sources, Labels target, Instant now) {
+                @Nullable Map<Fingerprint, Tracked> sources,
+                Labels target,
+                Instant now,
+                Predicate<Alert> exempt) {
             if (sources != null) {
                 for (Tracked source : sources.values()) {
                     if (!source.alert().isResolved(now)
-                            && rule.reaches(source.alert().labels(), target)) {
+                            && rule.reaches(source.alert().labels(), target)
+                            && !exempt.test(source.alert())) {
                         return Optional.of(source.alert().fingerprint());
                     }
                 }
@@ -84,6 +90,12 @@ public final class Inhibitor {
 
     /// Creates an inhibitor without alerts. Rules are in file order.
     public Inhibitor(List<InhibitRule> rules) {
+        this(rules, _ -> false);
+    }
+
+    /// Creates an inhibitor whose sources inhibit nothing while they are `exempt`.
+    public Inhibitor(List<InhibitRule> rules, Predicate<Alert> exempt) {
+        this.exempt = exempt;
         var withSources = new ArrayList<RuleSources>(rules.size());
         rules.forEach(rule -> withSources.add(new RuleSources(rule)));
         this.rules = List.copyOf(withSources);
@@ -108,7 +120,7 @@ public final class Inhibitor {
     /// The alert that inhibits a target, from the first rule that has a firing source.
     public Optional<Fingerprint> muting(Labels target, Instant now) {
         for (RuleSources rule : roles(target).target()) {
-            Optional<Fingerprint> source = rule.source(target, now);
+            Optional<Fingerprint> source = rule.source(target, now, exempt);
             if (source.isPresent()) {
                 return source;
             }

@@ -2,6 +2,8 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
+import tocsin.nflog.Basis;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.plan.Eligibility;
 import tocsin.routing.Route;
@@ -19,28 +21,33 @@ final class AlertFilter {
     private final LogKey key;
     private final TargetResolver targets;
     private final Set<Fingerprint> open;
+    private final Set<Fingerprint> notified;
     private final Instant now;
     private final List<Source> sources = new ArrayList<>();
 
     private record Source(PendingFlush pending, Predicate<Alert> wants) {}
 
     /// @param flushes newest first; at least one
-    /// @param open alerts that the receiver has seen firing
+    /// @param log what the receiver has been sent
     AlertFilter(
             LogKey key,
             List<PendingFlush> flushes,
             TargetResolver targets,
-            Set<Fingerprint> open,
+            Basis log,
             Instant now) {
         this.key = key;
         this.targets = targets;
-        this.open = open;
+        this.open = log.open();
+        this.notified = log.last().map(LogEntry::notified).orElse(Set.of());
         this.now = now;
-        flushes.forEach(
-                each -> sources.add(new Source(each, targets.wants(each.role(), each.flush()))));
+        flushes.forEach(each ->
+                sources.add(new Source(each, targets.wants(key, each.role(), each.flush()))));
     }
 
     Eligibility eligibility(Alert alert) {
+        if (!open.contains(alert.fingerprint()) && targets.rules().muting().isHeld(alert)) {
+            return new Eligibility.Excluded();
+        }
         boolean wanted = false;
         Optional<String> muted = Optional.empty();
         for (Source source : sources) {
@@ -88,7 +95,15 @@ final class AlertFilter {
     }
 
     private boolean accepts(Source source, Alert alert) {
-        return source.wants().test(alert) || open.contains(alert.fingerprint());
+        if (source.wants().test(alert)) {
+            return true;
+        }
+        // A step whose outcome is unknown is not retried after an acknowledgement or a handoff.
+        boolean isStep =
+                source.pending().role() instanceof DeliveryTarget.Escalation
+                        && !alert.isResolved(now);
+        return open.contains(alert.fingerprint())
+                && (!isStep || notified.contains(alert.fingerprint()));
     }
 
     private Optional<String> mutedBy(Alert alert, Flush flush) {

@@ -6,7 +6,6 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 import tocsin.alert.Alert;
-import tocsin.duration.DurationText;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
@@ -162,12 +161,7 @@ final class DeliveryEventRecorder {
         reported.remove(key);
         Selection sent = write.plan().selection();
         String escalation =
-                lead.role() instanceof DeliveryTarget.Escalation(var step)
-                        ? "not acknowledged within %s of notifying %s"
-                                .formatted(
-                                        DurationText.format(step.after()),
-                                        lead.flush().route().receiver())
-                        : "";
+                lead.role() instanceof DeliveryTarget.Escalation(var cause) ? cause : "";
         var detail =
                 new Detail.Sent(
                         write.result().reply(),

@@ -7,6 +7,7 @@ import tocsin.cluster.ClusterTiming;
 import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.metering.internal.Pacing;
 import tocsin.nflog.Basis;
 import tocsin.nflog.LogKey;
 import tocsin.notify.delivery.DeliveryContext;
@@ -35,10 +36,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /// Runs the [DeliveryMachine] of one key: feeds it events and executes its effects. It exists from
 /// a flush until the machine is idle again. Confined to the pipeline's loop.
 final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
+    private static final long RENDER_STEPS = 20_000;
+    private static final long RENDER_STEPS_PER_ALERT = 100;
+
     private final LogKey key;
     private final PendingNotification pending;
     private final DestinationState destination;
@@ -246,7 +251,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         admitted = false;
         Notification notification;
         try {
-            notification = pending.notification(send, integration);
+            notification = rendered(send, () -> pending.notification(send, integration));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             takePermit().withdraw();
             post(event(Sender.internalError(key.receiver(), e)));
@@ -266,6 +271,14 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                                 result -> post(event(result))));
     }
 
+    /// Route labels and targets are rendered on the loop, so their templates may do little more
+    /// than visit each alert.
+    private static <T> T rendered(Plan.Send send, Supplier<T> templates) {
+        return Pacing.within(
+                RENDER_STEPS + RENDER_STEPS_PER_ALERT * send.selection().alerts().size(),
+                templates::get);
+    }
+
     /// The target of the current plan, if it is templated. It is rendered once for each step.
     private Optional<String> target() {
         if (!integration.notifier().hasTemplatedTarget() || !(plan instanceof Plan.Send send)) {
@@ -274,7 +287,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (renderedTarget == null) {
             try {
                 renderedTarget =
-                        integration.notifier().target(pending.notification(send, integration));
+                        rendered(
+                                send,
+                                () ->
+                                        integration
+                                                .notifier()
+                                                .target(pending.notification(send, integration)));
             } catch (RuntimeException | StackOverflowError | LinkageError _) {
                 // The attempt fails in the same way, and reports the error.
                 renderedTarget = "";
@@ -380,7 +398,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public Duration targetPause(Plan.Send send) {
-        return target().map(destination::targetPause).orElse(Duration.ZERO);
+        return target().map(destination::targetPause)
+                .orElseGet(() ->
+                        state.phase() instanceof DeliveryState.AcquiringLease
+                                ? destination.callConflict()
+                                : Duration.ZERO);
     }
 
     @Override

@@ -72,11 +72,8 @@ record DeliveryStore(
             Duration repeatInterval) {
         var firing = new HashSet<>(sent.firing());
         firing.addAll(sent.omitted().stillNotified());
-        CompletionStage<WriteResult> written =
-                log.recordDelivery(
-                        key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
-        escalations.told(key.group(), key.receiver(), firing);
-        return written;
+        return log.recordDelivery(
+                key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
     }
 
     /// The receiver may have seen these alerts resolve, so they must be sent again if they fire

@@ -1,7 +1,6 @@
 package tocsin.notify;
 
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Terms;
 
 /// An integration that is notified about a group, and why.
 record DeliveryTarget(LogKey key, Integration integration, Role role) {
@@ -14,5 +13,7 @@ record DeliveryTarget(LogKey key, Integration integration, Role role) {
     record Fallback() implements Role {}
 
     /// It is notified about alerts that were not acknowledged in time.
-    record Escalation(Terms.Escalation step) implements Role {}
+    ///
+    /// @param cause why, for the history; empty if it gets only resolutions
+    record Escalation(String cause) implements Role {}
 }

@@ -4,7 +4,9 @@ import tocsin.nflog.LogKey;
 import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
+import tocsin.receipt.internal.FollowUp;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,9 +19,11 @@ final class DestinationQueues {
     private final Sender sender;
     private final Pauses pauses;
     private final Peers peers;
+    private final Duration peerTimeout;
     private final Map<Place, DestinationState> destinations = new HashMap<>();
 
-    DestinationQueues(Sender sender, Pauses pauses, Peers peers) {
+    DestinationQueues(Sender sender, Pauses pauses, Peers peers, Duration peerTimeout) {
+        this.peerTimeout = peerTimeout;
         this.sender = sender;
         this.pauses = pauses;
         this.peers = peers;
@@ -41,10 +45,18 @@ final class DestinationQueues {
                                 _ ->
                                         new DestinationState(
                                                 place, address, policy, sender, pauses, peers))
-                        .reload(address, policy);
+                        .reload(address, policy, spacing(integration));
             }
         }
         destinations.keySet().retainAll(configured);
+    }
+
+    private Optional<CallSpacing> spacing(Integration integration) {
+        return integration
+                .notifier()
+                .unwrap(FollowUp.class)
+                .flatMap(FollowUp::phone)
+                .map(phone -> new CallSpacing(phone, pauses, peers, sender.loop(), peerTimeout));
     }
 
     Optional<DestinationState> of(LogKey key) {

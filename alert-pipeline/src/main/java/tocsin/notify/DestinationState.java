@@ -27,6 +27,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     private Place address;
 
     private Terms policy;
+    private Optional<CallSpacing> spacing = Optional.empty();
     private Health health = Health.UNKNOWN;
     private Instant manualRetryAt = Instant.MIN;
 
@@ -51,7 +52,10 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     }
 
     /// Applies a reload. Other settings drop the pause and the failures of the old ones.
-    void reload(Place newAddress, Terms newPolicy) {
+    void reload(Place newAddress, Terms newPolicy, Optional<CallSpacing> newSpacing) {
+        if (!newSpacing.map(CallSpacing::phone).equals(spacing.map(CallSpacing::phone))) {
+            spacing = newSpacing;
+        }
         if (!newAddress.equals(address)) {
             address = newAddress;
             queue.reset();
@@ -64,6 +68,8 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     void pauseChanged(Place key, Pause pause) {
         if (key.equals(address)) {
             apply(pause);
+        } else if (spacing.isPresent() && spacing.get().observe(key, pause)) {
+            queue.turnChanged();
         }
     }
 
@@ -103,6 +109,11 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         return pauses.targetPause(address, target, manualRetryAt, now());
     }
 
+    /// How long a call must step back for that of a peer, or zero.
+    Duration callConflict() {
+        return spacing.map(CallSpacing::conflict).orElse(Duration.ZERO);
+    }
+
     /// Records the result of a request and returns its permit.
     ///
     /// @param target the request's target, if it is templated
@@ -113,6 +124,11 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
             Delivery result,
             Duration took,
             boolean recordsOnly) {
+        spacing.ifPresent(calls ->
+                calls.finish(
+                        result instanceof Delivery.Delivered
+                                || (result instanceof Delivery.TryLater later
+                                        && later.perhapsTaken())));
         switch (result) {
             case Delivery.Delivered _ -> {
                 if (!recordsOnly) {
@@ -139,6 +155,12 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         }
     }
 
+    /// Returns a permit that no delivery needed any more.
+    void unused(Permit permit) {
+        spacing.ifPresent(calls -> calls.finish(false));
+        permit.returnUnused();
+    }
+
     private void pauseTarget(String target, Duration pause) {
         if (pause.compareTo(targetPause(target)) > 0) {
             pauses.pauseTarget(address, target, now(), pause);
@@ -151,6 +173,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
 
     @Override
     public void permitGranted(List<DeliveryRunner> deliveries, Permit permit) {
+        spacing.ifPresent(CallSpacing::reserve);
         Sender.SharedPermit shared = sender.share(this, permit, deliveries.size());
         deliveries.forEach(runner -> runner.offer(shared));
     }
@@ -173,5 +196,10 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     @Override
     public void report(int queued, boolean paused) {
         sender.outboxMetrics().queueChanged(place, queued, paused);
+    }
+
+    @Override
+    public Optional<Instant> turn() {
+        return spacing.map(CallSpacing::turn);
     }
 }

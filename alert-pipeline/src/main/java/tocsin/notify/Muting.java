@@ -10,10 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The mute stages, in Alertmanager's order. The first that mutes an alert is its cause.
 public final class Muting {
     private final List<MuteStage> stages;
+    private final Predicate<Alert> held;
 
     /// Why an alert is muted.
     public enum Cause {
@@ -72,6 +74,12 @@ public final class Muting {
 
     /// Stages in order.
     public Muting(List<MuteStage> stages) {
+        this(stages, _ -> false);
+    }
+
+    /// Stages in order, and the alerts that go only to the receivers that have got them already.
+    public Muting(List<MuteStage> stages, Predicate<Alert> held) {
+        this.held = held;
         this.stages = List.copyOf(stages);
     }
 
@@ -105,5 +113,9 @@ public final class Muting {
             }
         }
         return Optional.empty();
+    }
+
+    boolean isHeld(Alert alert) {
+        return held.test(alert);
     }
 }

@@ -8,6 +8,7 @@ import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.history.Recorder;
 import tocsin.incident.Escalations;
+import tocsin.incident.IncidentKey;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.InheritedLog;
@@ -21,6 +22,7 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
+import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxTerms;
@@ -28,6 +30,11 @@ import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
 import tocsin.quota.Quotas;
+import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.ReceiptFollower;
+import tocsin.receipt.internal.Receipts;
+import tocsin.receipt.internal.Replies;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 
@@ -43,7 +50,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The entry point of delivery. Keeps one [DeliveryRunner] for each group and integration with
 /// something to send, and turns flushes, reloads and replicated changes into their events. Confined
@@ -68,6 +77,7 @@ public final class Notifications {
     private Function<String, List<Route>> liveRoutes = _ -> List.of();
     private Consumer<Letters.Entry> reviver = _ -> {};
     private InheritedLog inherited = (_, _) -> Optional.empty();
+    private Optional<ReceiptPoller> poller = Optional.empty();
     private boolean shuttingDown;
 
     /// The configuration, which a reload replaces.
@@ -130,9 +140,20 @@ public final class Notifications {
                         parts.alerts(),
                         parts.remembered());
         this.targets = new TargetResolver(store, this::pendingSince);
+        leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
+        parts.escalations()
+                .unwrap(StepPages.class)
+                .skipRefusing((group, receiver, _) -> targets.refuses(group, receiver, _ -> false));
         this.sender =
-                new Sender(loop, parts.senders(), mailbox, metrics, parts.letters().metrics());
-        this.queues = new DestinationQueues(sender, parts.pauses(), peers);
+                new Sender(
+                        loop,
+                        parts.senders(),
+                        mailbox,
+                        metrics,
+                        parts.letters().metrics(),
+                        (place, ticket, sent, at) ->
+                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)));
+        this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
                 new OrphanSweeper(
@@ -160,9 +181,49 @@ public final class Notifications {
         liveRoutes = groups;
     }
 
+    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    ///
+    /// @throws ClassCastException if there is none of this type
+    public <T> T unwrap(Class<T> type) {
+        ReceiptFollower follower = this::follow;
+        return type.cast(follower);
+    }
+
+    private void follow(Replies replies, Predicate<Alert> silenced) {
+        Receipts receipts = replies.receipts();
+        poller =
+                Optional.of(
+                        new ReceiptPoller(
+                                replies,
+                                new Alarms(store, targets, peers, silenced),
+                                sender,
+                                peers,
+                                targets));
+        store.escalations()
+                .unwrap(StepPages.class)
+                .skipRefusing((group, receiver, since) ->
+                        targets.refuses(group, receiver, key -> receipts.hasFailed(key, since)));
+    }
+
+    private void receiptChanged(ReceiptPoller following, Receipt receipt) {
+        following.follow(receipt);
+        if (receipt.state().failure().isPresent()) {
+            receipt.groups().keySet().forEach(this::refused);
+        }
+    }
+
+    private void refused(String group) {
+        liveRoutes
+                .apply(group)
+                .forEach(route ->
+                        store.escalations().refused(new IncidentKey(group, route.receiver())));
+    }
+
     /// Starts to deliver what is outstanding for groups that no longer exist.
     public void open() {
         orphans.open();
+        poller.ifPresent(
+                found -> found.receipts().listen(receipt -> receiptChanged(found, receipt)));
     }
 
     /// Starts no further send. Completes on the loop once the sends in flight are recorded, so that
@@ -242,6 +303,7 @@ public final class Notifications {
     public void tell(Flush flush, Consumer<Outcome> done) {
         mailbox.execute(() -> {
             recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
+            targets.startEscalations(flush);
             List<DeliveryTarget> all = targets.of(flush);
             if (all.isEmpty()) {
                 done.accept(Outcome.DONE);
@@ -372,7 +434,8 @@ public final class Notifications {
         switch (entry.state()) {
             case ASKED -> mailbox.execute(() -> retry(key, entry));
             case DROPPED -> post(key, new DeliveryEvent.Changed());
-            case PENDING, DEAD, SETTLED -> {}
+            case DEAD -> refused(key.group());
+            case PENDING, SETTLED -> {}
         }
     }
 
@@ -448,9 +511,12 @@ public final class Notifications {
         return queues.of(key).filter(DestinationState::isDown).isPresent();
     }
 
-    /// Whether a receiver has, or may have, seen an alert firing and not resolved.
+    /// Whether a receiver, or one that it escalates to, has or may have seen an alert firing and
+    /// not resolved.
     public boolean isOwed(String group, String receiver, Fingerprint alert) {
-        return targets.primaries(group, receiver).stream()
+        return Stream.concat(
+                        targets.primaries(group, receiver).stream(),
+                        targets.escalations(group, receiver).stream())
                 .anyMatch(target -> store.snapshot(target.key()).open().contains(alert));
     }
 

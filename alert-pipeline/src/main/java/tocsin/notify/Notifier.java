@@ -1,5 +1,7 @@
 package tocsin.notify;
 
+import java.util.Optional;
+
 /// Sends notifications to one integration. The implementations are in `notifiers`.
 public interface Notifier {
     /// Makes one attempt. Runs on its own virtual thread and may block until its timeout. Expected
@@ -22,5 +24,11 @@ public interface Notifier {
     /// a receiver.
     default boolean recordsOnly() {
         return false;
+    }
+
+    /// An interface of an `internal` package that the integration implements, if it does. A
+    /// notifier that wraps another should delegate this.
+    default <T> Optional<T> unwrap(Class<T> type) {
+        return Optional.empty();
     }
 }

@@ -61,7 +61,8 @@ final class PendingNotification {
     boolean add(PendingFlush newer) {
         boolean superseded =
                 remove(older ->
-                        older.isOf(newer.flush().route()) && older.role().equals(newer.role()));
+                        older.isOf(newer.flush().route())
+                                && older.role().getClass() == newer.role().getClass());
         flushes.addFirst(newer);
         return superseded;
     }
@@ -115,7 +116,7 @@ final class PendingNotification {
         entry.ifPresent(
                 found -> found.ends().forEach(alert -> copies.put(alert.fingerprint(), alert)));
 
-        var filter = new AlertFilter(key, flushes, targets, open, now);
+        var filter = new AlertFilter(key, flushes, targets, log, now);
         List<PendingFlush> active = filter.active();
         lead = (active.isEmpty() ? flushes : active).getFirst();
         var input =
@@ -170,17 +171,16 @@ final class PendingNotification {
         return AlertOrder.sorted(newest.values());
     }
 
-    /// A fallback receiver gets no repeats once the primary one has recovered.
+    /// A notification from before this time is repeated, for its age or for an escalation step.
     private Instant repeatBefore(List<PendingFlush> active) {
         Instant latest = Instant.MIN;
         for (PendingFlush each : active) {
             Flush flush = each.flush();
             Instant before = flush.now().minus(flush.route().repeatInterval());
-            boolean repeats =
-                    !(each.role() instanceof DeliveryTarget.Fallback) || targets.isOverdue(flush);
-            if (repeats && before.isAfter(latest)) {
+            if (before.isAfter(latest) && targets.getsRepeats(key, each.role(), flush)) {
                 latest = before;
             }
+            latest = targets.lastStep(key, flush).filter(latest::isBefore).orElse(latest);
         }
         return latest;
     }

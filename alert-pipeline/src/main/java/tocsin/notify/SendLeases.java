@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// This member's use of the replicated map `claims`. A lease is written even without peers: after a
 /// crash it shows which alerts may have been sent. Confined to the loop of its map.
@@ -33,6 +34,7 @@ final class SendLeases {
     private final Peers peers;
     private final EventLoop loop;
     private final ClusterTiming timing;
+    private Function<LogKey, Optional<String>> phones = _ -> Optional.empty();
 
     /// For the leases of this process, the alerts that are in doubt regardless of the current
     /// attempt, whose outcome it will learn.
@@ -60,6 +62,11 @@ final class SendLeases {
         return timing;
     }
 
+    /// Sets which phone a key calls. One member must call it for all groups: see [CallSpacing].
+    void rankCallsBy(Function<LogKey, Optional<String>> phoneOf) {
+        phones = phoneOf;
+    }
+
     /// Calls back when a peer takes, renews or releases a lease.
     void watchPeers(Consumer<LogKey> listener) {
         map.watch((key, _, after) ->
@@ -69,7 +76,8 @@ final class SendLeases {
     /// All integrations of a group share one order. During a rollout an index can mean different
     /// integrations on different members, and one could otherwise be skipped by both.
     int rank(LogKey key) {
-        return RendezvousHash.rank(peers.telling(), peers.self(), key.group());
+        return RendezvousHash.rank(
+                peers.telling(), peers.self(), phones.apply(key).orElse(key.group()));
     }
 
     /// @param since when the notification became due

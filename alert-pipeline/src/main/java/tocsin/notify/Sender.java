@@ -8,6 +8,7 @@ import tocsin.loop.EventLoop;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
+import tocsin.receipt.internal.Ticket;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,14 @@ record Sender(
         Executor threads,
         Mailbox mailbox,
         NotifyMetrics metrics,
-        OutboxMetrics outboxMetrics) {
+        OutboxMetrics outboxMetrics,
+        Tickets tickets) {
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+
+    /// Takes the requests whose outcome will be known later.
+    interface Tickets {
+        void accepted(Place place, Ticket ticket, List<Notification> parts, Instant at);
+    }
 
     /// One delivery's part of a request.
     ///
@@ -68,7 +75,7 @@ record Sender(
                 return;
             }
             if (parts.isEmpty()) {
-                permit.returnUnused();
+                destination.unused(permit);
             } else {
                 send(this);
             }
@@ -90,7 +97,7 @@ record Sender(
                                 finish(
                                         request,
                                         integration,
-                                        result,
+                                        withoutTicket(request, result, now),
                                         Duration.ofNanos(loop.monotonicNanos() - start)));
         try {
             threads.execute(() -> {
@@ -102,6 +109,22 @@ record Sender(
                     new Delivery.TryLater(
                             Duration.ZERO, Delivery.Reason.OTHER, "too many concurrent sends"));
         }
+    }
+
+    private Delivery withoutTicket(SharedPermit request, Delivery result, Instant at) {
+        if (!(result instanceof Delivery.Delivered(var data, String reply))) {
+            return result;
+        }
+        Optional<Ticket> ticket = Ticket.in(data);
+        if (ticket.isEmpty()) {
+            return result;
+        }
+        tickets.accepted(
+                request.destination.place(),
+                ticket.get(),
+                request.parts.stream().map(Part::notification).toList(),
+                at);
+        return new Delivery.Delivered(Map.of(), reply);
     }
 
     private static Delivery call(Notifier notifier, List<Notification> notifications, Instant now) {

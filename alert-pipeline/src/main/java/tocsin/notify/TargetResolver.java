@@ -2,13 +2,21 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.incident.IncidentKey;
+import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
+import tocsin.oncall.internal.Page;
+import tocsin.oncall.internal.StepPages;
+import tocsin.outbox.Letter;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
+import tocsin.receipt.internal.FollowUp;
 import tocsin.routing.Route;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +26,8 @@ import java.util.function.Predicate;
 
 /// Finds the primary, fallback and escalation targets of a group in the current configuration.
 final class TargetResolver {
+    private static final Duration MAX_REFRESH = Duration.ofHours(1);
+
     private final DeliveryStore store;
     private final Function<LogKey, Optional<Instant>> pendingSince;
     private Notifications.Rules rules =
@@ -45,25 +55,130 @@ final class TargetResolver {
 
     /// The targets that a flush concerns now, primary ones first.
     List<DeliveryTarget> of(Flush flush) {
-        List<DeliveryTarget> targets = all(flush.key(), flush.route().receiver());
-        targets.removeIf(target -> !isNeeded(target, flush));
+        String receiver = flush.route().receiver();
+        var targets = new ArrayList<>(primaries(flush.key(), receiver));
+        for (DeliveryTarget target : fallbacks(flush.key(), receiver)) {
+            if ((!flush.alerts().isEmpty() && isOverdue(flush)) || isUnfinished(target)) {
+                targets.add(target);
+            }
+        }
+        Set<String> others = store.escalations().receivers(receiver);
+        Map<String, Page> due = others.isEmpty() ? Map.of() : duePages(flush);
+        for (String other : others) {
+            Page page = due.get(other);
+            var role = new DeliveryTarget.Escalation(page == null ? "" : page.describe(receiver));
+            for (DeliveryTarget target : integrations(flush.key(), other, role)) {
+                if (page != null || isUnfinished(target)) {
+                    targets.add(target);
+                }
+            }
+        }
         return targets;
     }
 
-    private boolean isNeeded(DeliveryTarget target, Flush flush) {
-        return target.role() instanceof DeliveryTarget.Primary
-                || flush.alerts().stream().anyMatch(wants(target.role(), flush))
-                || pendingSince.apply(target.key()).isPresent()
-                || store.isOutstanding(target.key());
+    private boolean isUnfinished(DeliveryTarget target) {
+        return pendingSince.apply(target.key()).isPresent() || store.isOutstanding(target.key());
+    }
+
+    /// One page that is due for each receiver that has any.
+    private Map<String, Page> duePages(Flush flush) {
+        Function<Alert, List<Page>> pages =
+                store.escalations()
+                        .unwrap(StepPages.class)
+                        .duePages(flush.key(), flush.route().receiver());
+        var byReceiver = new HashMap<String, Page>();
+        for (Alert alert : flush.alerts()) {
+            pages.apply(alert).forEach(page -> byReceiver.putIfAbsent(page.receiver(), page));
+        }
+        return byReceiver;
+    }
+
+    private static IncidentKey incident(Flush flush) {
+        return new IncidentKey(flush.key(), flush.route().receiver());
+    }
+
+    /// Starts the escalations of a flush, whatever will become of its notifications.
+    void startEscalations(Flush flush) {
+        if (store.escalations().escalates(flush.route().receiver())) {
+            Duration repeat = flush.route().repeatInterval();
+            store.escalations()
+                    .flushed(
+                            incident(flush),
+                            escalating(flush),
+                            flush.now(),
+                            repeat.compareTo(MAX_REFRESH) < 0 ? repeat : MAX_REFRESH);
+        }
+    }
+
+    /// The alerts of a flush for which steps may be sent now.
+    private Set<Fingerprint> escalating(Flush flush) {
+        Instant now = store.loop().now();
+        var ids = new HashSet<Fingerprint>();
+        for (Alert alert : flush.alerts()) {
+            Alert latest = store.alerts().apply(alert.fingerprint());
+            if (!alert.isResolved(now)
+                    && (latest == null || !latest.isResolved(now) || latest.isExpired(now))
+                    && !rules.muting().isHeld(alert)
+                    && rules.muting().mutedBy(alert, flush.route(), flush.now(), now).isEmpty()) {
+                ids.add(alert.fingerprint());
+            }
+        }
+        return ids;
+    }
+
+    /// When a step last asked for another notification of a key.
+    Optional<Instant> lastStep(LogKey key, Flush flush) {
+        return store.escalations().escalates(flush.route().receiver())
+                ? store.escalations().lastStep(incident(flush), key.receiver(), escalating(flush))
+                : Optional.empty();
+    }
+
+    /// Whether `repeat_interval` applies to a target. It does not to a fallback once the primary
+    /// receiver has recovered, or to a person whose shift has ended.
+    boolean getsRepeats(LogKey key, DeliveryTarget.Role role, Flush flush) {
+        return role instanceof DeliveryTarget.Primary
+                || flush.alerts().stream().anyMatch(wants(key, role, flush));
+    }
+
+    /// Whether every integration of a receiver has refused the firing alerts of a group for good,
+    /// or has reached nobody.
+    boolean refuses(String group, String receiver, Predicate<LogKey> reachedNobody) {
+        return primaries(group, receiver).stream()
+                .map(DeliveryTarget::key)
+                .allMatch(key -> isRefused(key) || reachedNobody.test(key));
+    }
+
+    private boolean isRefused(LogKey key) {
+        return store.outbox()
+                .open(key)
+                .filter(entry -> entry.state() == Letter.State.DEAD && !entry.isAllResolved())
+                .isPresent();
+    }
+
+    /// The follow-up of a key's integration, if it has one.
+    Optional<FollowUp> followUp(LogKey key) {
+        Receiver receiver = rules.receivers().get(key.receiver());
+        for (Integration each :
+                receiver == null ? List.<Integration>of() : receiver.integrations()) {
+            if (each.index() == key.index() && each.name().equals(key.integration())) {
+                return each.notifier().unwrap(FollowUp.class);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Every target that a group of this receiver can have.
     List<DeliveryTarget> all(String group, String receiver) {
-        var targets = new ArrayList<>(integrations(group, receiver, new DeliveryTarget.Primary()));
+        var targets = new ArrayList<>(primaries(group, receiver));
         targets.addAll(fallbacks(group, receiver));
-        for (Terms.Escalation step : store.escalations().of(receiver)) {
-            targets.addAll(
-                    integrations(group, step.receiver(), new DeliveryTarget.Escalation(step)));
+        targets.addAll(escalations(group, receiver));
+        return targets;
+    }
+
+    List<DeliveryTarget> escalations(String group, String receiver) {
+        var targets = new ArrayList<DeliveryTarget>();
+        for (String other : store.escalations().receivers(receiver)) {
+            targets.addAll(integrations(group, other, new DeliveryTarget.Escalation("")));
         }
         return targets;
     }
@@ -104,19 +219,21 @@ final class TargetResolver {
     }
 
     /// Which alerts a target needs now, besides those that it has already been sent.
-    Predicate<Alert> wants(DeliveryTarget.Role role, Flush flush) {
+    Predicate<Alert> wants(LogKey key, DeliveryTarget.Role role, Flush flush) {
         return switch (role) {
             case DeliveryTarget.Primary _ -> _ -> true;
             case DeliveryTarget.Fallback _ -> {
                 boolean overdue = isOverdue(flush);
                 yield _ -> overdue;
             }
-            case DeliveryTarget.Escalation(var step) -> {
-                var incident = new IncidentKey(flush.key(), flush.route().receiver());
+            case DeliveryTarget.Escalation _ -> {
+                Function<Alert, List<Page>> pages =
+                        store.escalations()
+                                .unwrap(StepPages.class)
+                                .duePages(flush.key(), flush.route().receiver());
                 yield alert ->
-                        !store.escalations()
-                                .escalated(incident, step, List.of(alert), Set.of())
-                                .isEmpty();
+                        pages.apply(alert).stream()
+                                .anyMatch(page -> page.receiver().equals(key.receiver()));
             }
         };
     }
@@ -136,8 +253,13 @@ final class TargetResolver {
     /// Whether groups of a route can notify the receiver of a key, in any role.
     boolean reaches(Route route, LogKey key) {
         return route.receiver().equals(key.receiver())
-                || all(key.group(), route.receiver()).stream()
-                        .anyMatch(target -> target.key().equals(key));
+                || ((fallback(route.receiver())
+                                        .filter(to -> to.receiver().equals(key.receiver()))
+                                        .isPresent()
+                                || store.escalations()
+                                        .receivers(route.receiver())
+                                        .contains(key.receiver()))
+                        && find(key).isPresent());
     }
 
     /// The routes that lead an alert to a key. Routes with equal matchers share their group keys.

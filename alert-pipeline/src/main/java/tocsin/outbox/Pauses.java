@@ -22,6 +22,11 @@ public final class Pauses {
         map.watch((place, _, after) -> after.ifPresent(pause -> listener.accept(place, pause)));
     }
 
+    /// Visits all entries.
+    public void forEach(BiConsumer<Place, Pause> visitor) {
+        map.forEach(visitor);
+    }
+
     /// The state of a destination.
     public Optional<Pause> of(Place place) {
         return map.get(place);

@@ -37,6 +37,12 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.Notices;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OverrideSchema;
+import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxSchema;
@@ -46,9 +52,15 @@ import tocsin.pipeline.internal.Backlog;
 import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.pipeline.internal.HoldSchema;
+import tocsin.pipeline.internal.Holds;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
+import tocsin.receipt.internal.ReceiptFollower;
+import tocsin.receipt.internal.ReceiptSchema;
+import tocsin.receipt.internal.Receipts;
+import tocsin.receipt.internal.Replies;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
@@ -58,6 +70,7 @@ import tocsin.silence.Silences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +78,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -80,22 +94,27 @@ public final class AlertPipeline {
     private final NotificationLog log;
     private final Acknowledgements acks;
     private final Escalations escalations;
+    private final Rosters rosters;
+    private final Receipts receipts;
     private final Duty duty;
     private final Notifications notifications;
     private final Dispatcher dispatcher;
     private final BacklogTable missed;
     private final Backlog backlog;
+    private final Holds holds;
     private final IsolationHold isolation;
     private final History history;
     private final Recorder recorder;
     private final InputRecorder input;
     private final RejectionRecorder rejections;
     private final PipelineMetrics metrics;
+    private final LostRouting lostRouting;
     private final int groupLimit;
     private PipelineConfig config;
     private Inhibitor inhibitor;
     private Calendar calendar;
     private final Views views;
+    private Consumer<Alert> arrivals = _ -> {};
 
     /// Dependencies.
     ///
@@ -137,14 +156,30 @@ public final class AlertPipeline {
                         parts.replication().open(new IncidentSchema(settings.retention()), loop),
                         acks,
                         loop);
+        this.rosters =
+                new Rosters(
+                        parts.replication().open(new OverrideSchema(), loop),
+                        loop::now,
+                        parts.ids());
+        rosters.listen(escalations::scheduleChanged);
         var shifts = parts.replication().open(new DutySchema(), loop);
         this.duty = new Duty(parts.peers(), shifts, loop, config.route());
         this.notifications = openNotifications(parts, settings, registry);
+        this.receipts =
+                new Receipts(
+                        parts.replication().open(new ReceiptSchema(), loop),
+                        loop,
+                        recorder,
+                        registry);
+        notifications
+                .unwrap(ReceiptFollower.class)
+                .follow(replies(), alert -> !silences.muting(alert.labels(), loop.now()).isEmpty());
         this.missed =
                 new BacklogTable(
                         parts.replication().open(new BacklogSchema(settings.keepResolved()), loop),
                         settings.alerts().memory(),
                         registry);
+        this.holds = new Holds(parts.replication().open(new HoldSchema(), loop), loop::now);
         this.isolation =
                 new IsolationHold(
                         loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
@@ -156,12 +191,14 @@ public final class AlertPipeline {
         this.dispatcher = openDispatcher(parts, settings, registry);
         this.backlog = openBacklog(registry);
         notifications.revive(this::revive);
+        holds.onResumed(this::flushAsNew);
         log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
         this.metrics =
                 new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);
+        lostRouting = new LostRouting(registry);
     }
 
     private Silences openSilences(Parts parts, PipelineSettings settings) {
@@ -245,6 +282,7 @@ public final class AlertPipeline {
                         loop,
                         duty,
                         missed,
+                        holds,
                         alerts,
                         (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),
                         silences,
@@ -272,6 +310,7 @@ public final class AlertPipeline {
                 .begin();
         isolation.begin();
         duty.begin();
+        lostRouting.begin();
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
         var needsResolution = new ArrayList<Alert>();
@@ -293,6 +332,7 @@ public final class AlertPipeline {
 
     /// Replaces the configuration.
     public void use(PipelineConfig newConfig) {
+        lostRouting.changed(config, newConfig, views::firing);
         config = newConfig;
         duty.use(newConfig.route());
         views.reloaded();
@@ -300,6 +340,20 @@ public final class AlertPipeline {
         calendar = new Calendar(newConfig.timeIntervals());
         notifications.use(rules(), () -> dispatcher.use(newConfig.route()));
         metrics.configured(newConfig);
+    }
+
+    /// The longest time until a new alert with these labels is flushed.
+    Duration flushDelay(Labels alert) {
+        return config.route().match(alert).stream()
+                .flatMap(route -> Stream.of(route.groupWait(), route.groupInterval()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /// Sets the listener for each alert that a sender or a rule sends to this member, changed or
+    /// not.
+    public void onArrival(Consumer<Alert> listener) {
+        arrivals = listener;
     }
 
     /// Limits the alerts, silences and notifications of each team from now on.
@@ -321,7 +375,7 @@ public final class AlertPipeline {
     }
 
     private Inhibitor inhibitor(PipelineConfig from) {
-        var made = new Inhibitor(from.inhibitRules());
+        var made = new Inhibitor(from.inhibitRules(), holds::isHeld);
         Instant now = loop.now();
         alerts.forEach(alert -> made.observe(missed.asSource(alert), now));
         missed.held().forEach(alert -> observeSource(made, alert));
@@ -344,6 +398,7 @@ public final class AlertPipeline {
     private Notifications.Rules rules() {
         Set<String> used = new HashSet<>(config.outbox().others());
         config.route().walk(route -> used.add(route.receiver()));
+        rosters.all().forEach(roster -> used.addAll(roster.receivers()));
         // A receiver that no route uses any more may still have incidents to resolve.
         var receivers =
                 config.receivers().stream()
@@ -359,7 +414,8 @@ public final class AlertPipeline {
                                         calendar.muteTimes(),
                                         silencing())
                                 .map(missed::judging)
-                                .toList());
+                                .toList(),
+                        alert -> holds.isHeld(alert) && !missed.isMissed(alert));
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 
@@ -435,6 +491,7 @@ public final class AlertPipeline {
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
         isolation.posted();
+        posted.forEach(arrivals);
         return alerts.put(posted);
     }
 
@@ -446,7 +503,36 @@ public final class AlertPipeline {
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
+        raised.forEach(holds::observe);
+        for (Alert each : raised) {
+            if (!holds.isHeld(each)) {
+                arrivals.accept(each);
+            }
+        }
         return store(backlog.intercept(raised));
+    }
+
+    /// Announces that rules keep these alerts firing only because late samples may come. Until a
+    /// later version fires, they inhibit nothing, and cause no first notification or escalation
+    /// step.
+    ///
+    /// @param ended each with the end that it would get
+    public void hold(List<Alert> ended) {
+        ended.forEach(holds::hold);
+    }
+
+    /// An alert that was held before its first notification waits no longer than a new one would.
+    private void flushAsNew(Fingerprint id) {
+        Alert alert = alerts.get(id);
+        if (alert == null) {
+            return;
+        }
+        for (Route route : config.route().match(alert.labels())) {
+            String group = route.groupKey(route.groupBy().of(alert.labels()));
+            if (!notifications.isOwed(group, route.receiver(), id)) {
+                loop.after(route.groupWait(), () -> dispatcher.revive(Set.of(group), List.of()));
+            }
+        }
     }
 
     /// Notifies incidents that rules found only after they had ended: each as firing and then as
@@ -481,7 +567,14 @@ public final class AlertPipeline {
             Fingerprint alert, List<Event> events, Optional<Scope> scope) {
         var sources =
                 new Explainer.Sources(
-                        views, dispatcher, notifications, escalations, silences, missed, current());
+                        views,
+                        dispatcher,
+                        notifications,
+                        escalations,
+                        receipts,
+                        silences,
+                        missed,
+                        current());
         return views.alert(alert)
                 .map(view -> new Explainer(sources, view, events, scope, loop.now()).explain());
     }
@@ -499,6 +592,40 @@ public final class AlertPipeline {
     /// The acknowledgements.
     public Acknowledgements acks() {
         return acks;
+    }
+
+    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    ///
+    /// @throws ClassCastException if there is none of this type
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(type == Replies.class ? replies() : new Host());
+    }
+
+    private final class Host implements OnCallHost {
+        @Override
+        public void use(OnCallConfig onCall) {
+            rosters.use(onCall.schedules());
+            escalations.unwrap(StepPages.class).use(onCall, rosters::get);
+        }
+
+        @Override
+        public Rosters rosters() {
+            return rosters;
+        }
+
+        @Override
+        public Notices notices(String externalUrl) {
+            return new Notices(
+                    loop,
+                    AlertPipeline.this::flushDelay,
+                    alerts::get,
+                    AlertPipeline.this::putNotices,
+                    externalUrl);
+        }
+    }
+
+    private Replies replies() {
+        return new Replies(receipts, acks, alerts::get, escalations::personOf, loop::now);
     }
 
     /// The silences.

@@ -55,6 +55,12 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
                 "max_alerts left it out of the notification to " + receiver + " at " + time(at));
     }
 
+    /// A call or message that its provider accepted, and that then reached nobody.
+    public static DeliveryStatus unreached(String receiver, Reason reason, String outcome) {
+        return new DeliveryStatus(
+                Rank.FAILING, "Sent to " + receiver + ", but " + outcome, "", reason);
+    }
+
     /// A delivered resolved notification.
     public static DeliveryStatus resolutionSent(String receiver, Instant at) {
         return new DeliveryStatus(

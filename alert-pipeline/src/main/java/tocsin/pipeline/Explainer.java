@@ -11,6 +11,7 @@ import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.incident.Escalations;
+import tocsin.incident.IncidentKey;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
@@ -22,24 +23,30 @@ import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
+import tocsin.oncall.internal.Page;
+import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
-import tocsin.outbox.Terms.Escalation;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
 import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.pipeline.internal.BacklogTable;
 import tocsin.reason.Reason;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.Receipts;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.Silence;
 import tocsin.silence.Silences;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Explains the current state of one alert. It prefers replicated state, so that members agree. Use
@@ -51,6 +58,7 @@ final class Explainer {
             Dispatcher dispatcher,
             Notifications notifications,
             Escalations escalations,
+            Receipts receipts,
             Silences silences,
             BacklogTable backlog,
             Views.Current current) {}
@@ -138,7 +146,7 @@ final class Explainer {
                         missed.isPresent() ? skipped(route).orElse(Muted.NOT) : muted(inactive));
 
         var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
-        if (integrations.isEmpty()) {
+        if (integrations.isEmpty() && !sources.escalations().escalates(route.receiver())) {
             statuses.add(DeliveryStatus.noIntegrations(route.receiver()));
         }
         notifications
@@ -152,10 +160,7 @@ final class Explainer {
                     integrations.addAll(
                             integrations(group, fallback.receiver(), Optional.of(condition)));
                 });
-        for (Escalation step : sources.escalations().of(route.receiver())) {
-            integrations.addAll(
-                    integrations(group, step.receiver(), Optional.of(escalation(group, step))));
-        }
+        integrations.addAll(escalations(group));
         return new Explanation.Way(
                 route.id(),
                 route.receiver(),
@@ -178,28 +183,68 @@ final class Explainer {
                                         : Detail.IncidentSkipped.summary(skip.reason())));
     }
 
-    private String escalation(Membership group, Escalation step) {
+    /// The receivers that the steps lead to, and those of people who were on call earlier.
+    private List<Explanation.Ear> escalations(Membership group) {
         String primary = group.route().receiver();
+        var key = new IncidentKey(group.key(), primary);
+        Optional<Instant> start = sources.escalations().start(key, alert.fingerprint());
+        var first = new LinkedHashMap<String, Page>();
+        sources
+                .escalations()
+                .unwrap(StepPages.class)
+                .pages(key.group(), key.receiver(), start.orElse(now))
+                .stream()
+                .filter(page -> !page.receiver().equals(primary))
+                .sorted(Comparator.comparing(Page::first))
+                .forEach(page -> first.putIfAbsent(page.receiver(), page));
+        var explained = new ArrayList<Explanation.Ear>();
+        first.forEach((receiver, page) ->
+                explained.addAll(
+                        integrations(
+                                group,
+                                receiver,
+                                Optional.of(escalation(page, primary, start.isPresent())))));
+        for (String receiver : sources.escalations().receivers(primary)) {
+            if (!first.containsKey(receiver) && wasNotified(group, receiver)) {
+                explained.addAll(
+                        integrations(
+                                group, receiver, Optional.of(NOT_ESCALATED + "no longer on call")));
+            }
+        }
+        return explained;
+    }
+
+    private boolean wasNotified(Membership group, String receiver) {
+        return integrationsOf(receiver).stream()
+                .flatMap(each -> lastNotification(each.key(group.key(), receiver)).stream())
+                .anyMatch(last -> last.asFiring() || last.asResolved());
+    }
+
+    private String escalation(Page page, String primary, boolean started) {
         String when =
-                sources.escalations()
-                        .due(group.key(), primary, step, alert)
-                        .map(at -> "at " + time(at))
-                        .orElse(DurationText.format(step.after()) + " after notifying " + primary);
+                started
+                        ? "at " + time(page.first())
+                        : DurationText.format(Duration.between(now, page.first()))
+                                + " after notifying "
+                                + primary;
+        String why = page.cause() instanceof Page.Named ? "" : ": " + page.describe(primary);
         return acknowledgement()
                 .map(text -> NOT_ESCALATED + text)
-                .orElse("Will escalate " + when + " unless acknowledged");
+                .orElse("Will escalate " + when + " unless acknowledged" + why);
+    }
+
+    private List<Integration> integrationsOf(String receiver) {
+        return sources.current().config().receivers().stream()
+                .filter(each -> each.name().equals(receiver))
+                .flatMap(each -> each.integrations().stream())
+                .toList();
     }
 
     /// @param condition when a fallback or escalation is used; empty for the route's own receiver
     private List<Explanation.Ear> integrations(
             Membership group, String receiver, Optional<String> condition) {
         var explained = new ArrayList<Explanation.Ear>();
-        List<Integration> integrations =
-                sources.current().config().receivers().stream()
-                        .filter(each -> each.name().equals(receiver))
-                        .flatMap(each -> each.integrations().stream())
-                        .toList();
-        for (Integration integration : integrations) {
+        for (Integration integration : integrationsOf(receiver)) {
             LogKey key = integration.key(group.key(), receiver);
             Optional<LastTold> last = lastNotification(key);
             DeliveryStatus status =
@@ -366,8 +411,26 @@ final class Explainer {
 
     private DeliveryStatus sent(LogKey key, Instant at) {
         return recorded(key)
+                .or(() -> unreached(key))
                 .or(() -> truncated(key))
                 .orElseGet(() -> DeliveryStatus.sent(key.receiver(), at));
+    }
+
+    /// Empty unless the alert's last call or message is known to have reached nobody.
+    private Optional<DeliveryStatus> unreached(LogKey key) {
+        return sources.receipts()
+                .of(key)
+                .filter(receipt ->
+                        receipt.groups()
+                                .getOrDefault(key.group(), Set.of())
+                                .contains(alert.fingerprint()))
+                .max(Comparator.comparing(Receipt::at))
+                .flatMap(receipt ->
+                        receipt.state()
+                                .failure()
+                                .map(reason ->
+                                        DeliveryStatus.unreached(
+                                                key.receiver(), reason, receipt.text())));
     }
 
     /// Empty unless the last notification left the alert out. An earlier one may have had it.
@@ -414,6 +477,7 @@ final class Explainer {
                                 event.kind() == Event.Kind.HELD
                                         && event.receiver().equals(key.place())
                                         && event.data() == EventData.Marker.NONE
+                                        && !Detail.Held.isOutcome(event.description())
                                         && event.at().isAfter(alert.updatedAt())
                                         && event.at().isAfter(alert.endsAt()));
         if (held.isPresent()) {

@@ -10,10 +10,8 @@ import tocsin.silence.SilenceSettings;
 import tocsin.silence.Silences;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /// Adds the silence policy, notices and recurring silences to a pipeline. Confined to its loop.
 
@@ -67,10 +65,7 @@ public final class SilenceAutomation {
 
         @Override
         public Duration flushDelay(Labels alert) {
-            return pipeline.config().route().match(alert).stream()
-                    .flatMap(route -> Stream.of(route.groupWait(), route.groupInterval()))
-                    .max(Comparator.naturalOrder())
-                    .orElse(Duration.ZERO);
+            return pipeline.flushDelay(alert);
         }
 
         @Override

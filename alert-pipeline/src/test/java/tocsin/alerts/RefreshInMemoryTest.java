@@ -79,6 +79,44 @@ final class RefreshInMemoryTest {
         post(b, loop.now(), loop.now());
     }
 
+    @Test
+    void alertsWithOneFingerprintStayApart() {
+        Labels first = Labels.of("8yn0iYCKYHlIj4-BwPqk", "x", "alertname", "A");
+        Labels second = Labels.of("GReLUrM4wMqfg9yzV3KQ", "x", "alertname", "A");
+        assertThat(first.fingerprint()).isEqualTo(second.fingerprint());
+        var _ =
+                a.put(
+                        List.of(
+                                new Alert(
+                                        first,
+                                        Labels.EMPTY,
+                                        start,
+                                        start.plusSeconds(600),
+                                        loop.now(),
+                                        "",
+                                        false)));
+        loop.advance(Duration.ofSeconds(3));
+        var _ =
+                b.put(
+                        List.of(
+                                new Alert(
+                                        second,
+                                        Labels.EMPTY,
+                                        start,
+                                        loop.now(),
+                                        loop.now(),
+                                        "",
+                                        false)));
+        loop.advance(Duration.ofSeconds(3));
+
+        assertThat(a.get(first.fingerprint()).labels()).isEqualTo(first);
+        assertThat(a.get(first.fingerprint()).isResolved(loop.now())).isFalse();
+        assertThat(
+                        a.get(second.with("fingerprint_collision", "1").fingerprint())
+                                .isResolved(loop.now()))
+                .isTrue();
+    }
+
     private void post(AlertStore to, Instant end, Instant received) {
         var _ = to.put(List.of(new Alert(LABELS, Labels.EMPTY, start, end, received, "", false)));
         loop.advance(Duration.ofSeconds(3));

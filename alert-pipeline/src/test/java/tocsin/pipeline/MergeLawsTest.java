@@ -13,8 +13,13 @@ import tocsin.labels.Matcher;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.Muting;
+import tocsin.outbox.Place;
 import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.HoldSchema;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.ReceiptSchema;
+import tocsin.receipt.internal.Ticket;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -28,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -100,6 +106,44 @@ final class MergeLawsTest {
         check(schema, entries);
         BacklogEntry entry = entries.get();
         assertThat(schema.values().decode(schema.values().encode(entry))).isEqualTo(entry);
+    }
+
+    @Test
+    void holds() {
+        var schema = new HoldSchema();
+        Supplier<HoldSchema.Hold> holds =
+                () ->
+                        new HoldSchema.Hold(
+                                Optional.of(time()).filter(_ -> random.nextBoolean()),
+                                time(),
+                                time());
+        HoldSchema.Hold hold = holds.get();
+        assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
+        check(schema, () -> hold);
+    }
+
+    @Test
+    void receipts() {
+        var schema = new ReceiptSchema();
+        List<Receipt.State> states = List.of(Receipt.State.values());
+        Supplier<Receipt> receipts =
+                () ->
+                        new Receipt(
+                                new Place("ana", "twilio", 1),
+                                new Ticket("CA1", member()),
+                                member(),
+                                time(),
+                                Map.of(
+                                        "a",
+                                        Set.of(new Fingerprint(random.nextInt(2))),
+                                        "b",
+                                        Set.of(new Fingerprint(-1), new Fingerprint(7))),
+                                time(),
+                                states.get(random.nextInt(states.size())),
+                                member());
+        Receipt receipt = receipts.get();
+        assertThat(schema.decode(schema.encode(receipt))).isEqualTo(receipt);
+        check(schema, receipts);
     }
 
     private <V> void check(MapSchema<?, V> schema, Supplier<V> values) {

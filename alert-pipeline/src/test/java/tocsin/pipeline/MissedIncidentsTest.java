@@ -409,6 +409,53 @@ final class MissedIncidentsTest {
                 .hasSize(6);
     }
 
+    @Test
+    void aHeldAlertInhibitsNothingOnAnyMember() {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Site", 0));
+        advanceTo(60);
+        hold(a, "Site", 0, 60);
+        send(b, firing("Host", 60));
+        advanceTo(95);
+        assertThat(received).containsExactly("Site 0", "Host 60");
+        send(a, firing("Site", 0));
+        world.advance(1);
+        assertThat(inhibitedBy(b, "Host")).isOne();
+    }
+
+    @Test
+    void aHeldAlertIsFirstNotifiedWhenItFiresAgain() {
+        Member a = start("a");
+        start("b");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(100);
+        assertThat(received).isEmpty();
+        send(a, firing("Disk", 0));
+        advanceTo(135);
+        assertThat(received).containsExactly("Disk 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Disk", "Host"})
+    void anIncidentThatWasHeldWhileItFiredIsNotifiedFromTheBacklog(String name) {
+        Member a = start("a");
+        send(a, firing(name, 0));
+        advanceTo(15);
+        hold(a, name, 0, 15);
+        advanceTo(200);
+        missed(a, ended(name, 0, 150));
+        world.advance(60);
+        assertThat(received).containsExactly(name + " 0", name + " 0-150");
+    }
+
+    private void hold(Member member, String name, long start, long end) {
+        member.pipeline.hold(List.of(ended(name, start, end)));
+        send(member, firing(name, start));
+    }
+
     private static RouteSpec routeWithDefaultIntervals(RouteSpec... children) {
         return World.groupedByName(Optional.empty(), Optional.empty(), Optional.empty(), children);
     }

@@ -116,6 +116,10 @@ final class World {
             own.after(settling, pipeline::open);
         }
 
+        Peers peers() {
+            return new Seen(this, network);
+        }
+
         /// Posts alerts without waiting for the acknowledgement.
         void post(Alert... alerts) {
             var _ = submit(alerts);

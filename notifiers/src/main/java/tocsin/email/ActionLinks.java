@@ -16,8 +16,8 @@ record ActionLinks(String externalUrl) {
         if (alerts.isEmpty()) {
             return body;
         }
-        String acknowledge = externalUrl + "/actions/acknowledge?alerts=" + alerts.get().encode();
-        String silence = externalUrl + "/actions/silence?alerts=" + alerts.get().encode();
+        String acknowledge = alerts.get().acknowledgeUrl(externalUrl);
+        String silence = alerts.get().silenceUrl(externalUrl);
         boolean htmlOnly = body.text().isEmpty() && !body.html().isEmpty();
         return new MailBody(
                 htmlOnly

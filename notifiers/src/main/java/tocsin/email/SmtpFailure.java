@@ -11,6 +11,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
+import tocsin.tls.internal.UnreadableCertificate;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -89,6 +90,11 @@ final class SmtpFailure {
                     + server
                     + "\" does not advertise the STARTTLS extension";
         }
-        return "send to " + server + ": " + text.replaceAll("\\s+", " ");
+        return "send to "
+                + server
+                + ": "
+                + UnreadableCertificate.explain(chain.getFirst())
+                        .orElse(text)
+                        .replaceAll("\\s+", " ");
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Identifies the firing alerts of a message in a link or button. Any member can resolve it without
 /// stored state. It grants no access.
@@ -23,6 +24,16 @@ public sealed interface AlertReference {
 
     /// A text that needs no escaping in a URL.
     String encode();
+
+    /// The page that acknowledges these alerts.
+    default String acknowledgeUrl(String externalUrl) {
+        return externalUrl + "/actions/acknowledge?alerts=" + encode();
+    }
+
+    /// The page that silences these alerts.
+    default String silenceUrl(String externalUrl) {
+        return externalUrl + "/actions/silence?alerts=" + encode();
+    }
 
     /// Whether these labels are selected, given the current routing tree.
     boolean matches(Labels alert, Route routes);
@@ -56,9 +67,18 @@ public sealed interface AlertReference {
                 : Optional.empty();
     }
 
-    /// The inverse of [#encode]; empty if the text is invalid or truncated.
+    /// The inverse of [#encode]; empty if the text is invalid or truncated. It also reads the form
+    /// that templates write: `f`, and a dot before each fingerprint.
     static Optional<AlertReference> parse(String text) {
         String[] parts = text.split("\\.", -1);
+        if (text.matches("f(\\.[0-9a-f]{16}){1," + MAX_LISTED + "}")) {
+            return Optional.of(
+                    new Listed(
+                            Stream.of(parts)
+                                    .skip(1)
+                                    .map(Fingerprint::parse)
+                                    .collect(Collectors.toSet())));
+        }
         if (text.matches("g\\.-?\\d{1,18}\\.[0-9a-f]{64}")) {
             return Optional.of(new WholeGroup(parts[2], Long.parseLong(parts[1])));
         }

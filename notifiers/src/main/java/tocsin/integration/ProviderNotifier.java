@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -96,6 +97,11 @@ public final class ProviderNotifier implements Notifier {
             // The send reports the error.
             return "";
         }
+    }
+
+    @Override
+    public <T> Optional<T> unwrap(Class<T> type) {
+        return Optional.of(provider).filter(type::isInstance).map(type::cast);
     }
 
     private void record(Cause cause, Set<String> details) {

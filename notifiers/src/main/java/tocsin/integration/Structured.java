@@ -12,11 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// A tree of templates, such as a webhook's `payload`. Keys and values are rendered, and each value
 /// is then parsed as YAML: `{{ .Alerts | len }}` gives a number and `{{ .Alerts | toJson }}` a
-/// list.
+/// list. A value whose template starts with `{{/* text */}}` is not parsed.
 public final class Structured {
+    /// It is a comment, so that Alertmanager and older members accept the template. It is looked
+    /// for before rendering, so that no label can supply it.
+    private static final Pattern TEXT_MARKER =
+            Pattern.compile("\\s*\\{\\{(- )?/\\*\\s*text\\s*\\*/( -)?}}");
+
     private final @Nullable Object tree;
 
     private Structured(@Nullable Object tree) {
@@ -90,6 +96,7 @@ public final class Structured {
             throws WordingException {
         return switch (value) {
             case null -> null;
+            case String text when TEXT_MARKER.matcher(text).lookingAt() -> expander.text(text);
             case String text -> leaf(expander.text(text));
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> rendered = new TreeMap<>(Labels.BYTE_ORDER);

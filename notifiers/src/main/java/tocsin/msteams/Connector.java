@@ -8,9 +8,15 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
+import java.util.List;
 
 /// Posts a message card to a connector.
-record Connector(TeamsWebhook webhook, MessageField title, MessageField summary, MessageField text)
+record Connector(
+        TeamsWebhook webhook,
+        MessageField title,
+        MessageField summary,
+        MessageField text,
+        CardButtons buttons)
         implements Provider {
     private static final String RED = "8C1A1A";
     private static final String GREEN = "2DC72D";
@@ -18,17 +24,42 @@ record Connector(TeamsWebhook webhook, MessageField title, MessageField summary,
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
-        return webhook.post(render.text(text), body -> card(notification, body, render), render);
+        List<CardButtons.Button> links = buttons.of(notification);
+        return webhook.post(
+                render.text(text), links, body -> card(notification, body, links, render), render);
     }
 
-    private byte[] card(Notification notification, String body, Renderer render) {
-        return new JsonObject()
-                .with("@context", "http://schema.org/extensions")
-                .with("type", "MessageCard")
-                .with("title", TeamsWebhook.TITLE.cut(render.title(title, body)))
-                .with("summary", TeamsWebhook.TITLE.cut(render.title(summary, body)))
-                .with("text", body)
-                .with("themeColor", notification.isFiring() ? RED : GREEN)
+    private byte[] card(
+            Notification notification,
+            String body,
+            List<CardButtons.Button> links,
+            Renderer render) {
+        var card =
+                new JsonObject()
+                        .with("@context", "http://schema.org/extensions")
+                        .with("type", "MessageCard")
+                        .with("title", TeamsWebhook.TITLE.cut(render.title(title, body)))
+                        .with("summary", TeamsWebhook.TITLE.cut(render.title(summary, body)))
+                        .with("text", body)
+                        .with("themeColor", notification.isFiring() ? RED : GREEN);
+        return (links.isEmpty()
+                        ? card
+                        : card.with(
+                                "potentialAction", links.stream().map(Connector::action).toList()))
                 .bytes();
+    }
+
+    private static Object action(CardButtons.Button button) {
+        return new JsonObject()
+                .with("@type", "OpenUri")
+                .with("name", button.title())
+                .with(
+                        "targets",
+                        List.of(
+                                new JsonObject()
+                                        .with("os", "default")
+                                        .with("uri", button.url())
+                                        .map()))
+                .map();
     }
 }

@@ -27,7 +27,8 @@ public final class MsTeamsKind implements IntegrationKind {
                                 settings.sender(), settings.requiredSecretUrl("webhook_url")),
                         settings.field("title", "msteams.default.title"),
                         settings.field("summary", "msteams.default.summary"),
-                        settings.field("text", "msteams.default.text"));
+                        settings.field("text", "msteams.default.text"),
+                        CardButtons.read(settings));
         settings.done("msteams");
         return settings.build(connector);
     }

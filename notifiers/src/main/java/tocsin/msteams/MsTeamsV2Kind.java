@@ -32,7 +32,8 @@ public final class MsTeamsV2Kind implements IntegrationKind {
                         new TeamsWebhook(
                                 defaults.sender(http), settings.requiredSecretUrl("webhook_url")),
                         settings.field("title", "msteamsv2.default.title"),
-                        settings.field("text", "msteamsv2.default.text"));
+                        settings.field("text", "msteamsv2.default.text"),
+                        CardButtons.read(settings));
         settings.done("msteamsv2");
         return settings.build(workflow);
     }

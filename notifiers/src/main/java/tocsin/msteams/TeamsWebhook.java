@@ -13,6 +13,7 @@ import tocsin.notify.Delivery;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,9 +30,17 @@ record TeamsWebhook(HttpSender sender, Secret url) {
 
     /// Posts the card that `card` builds around a text. Teams measures a card after converting it,
     /// so it can still be too large; it is then sent once more with less text.
-    Delivery post(String text, Function<String, byte[]> card, Renderer render)
+    Delivery post(
+            String text,
+            List<CardButtons.Button> buttons,
+            Function<String, byte[]> card,
+            Renderer render)
             throws IOException, InterruptedException {
-        Answer response = send(card.apply(render.fit(text, TEXT)));
+        TextLimit room = TEXT;
+        for (CardButtons.Button button : buttons) {
+            room = room.minus(button.url());
+        }
+        Answer response = send(card.apply(render.fit(text, room)));
         if (response.status() == TOO_LARGE && !SHORT_TEXT.allows(text)) {
             response = send(card.apply(render.fit(text, SHORT_TEXT)));
         }

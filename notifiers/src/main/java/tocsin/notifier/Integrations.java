@@ -15,6 +15,7 @@ import tocsin.rocketchat.RocketChatKind;
 import tocsin.slack.SlackKind;
 import tocsin.sns.SnsKind;
 import tocsin.telegram.TelegramKind;
+import tocsin.twilio.internal.TwilioKind;
 import tocsin.victorops.VictorOpsKind;
 import tocsin.webex.WebexKind;
 import tocsin.webhook.WebhookKind;
@@ -22,7 +23,7 @@ import tocsin.wechat.WeChatKind;
 
 import java.util.List;
 
-/// Every kind of integration, in upstream's order.
+/// Every kind of integration, in upstream's order, and then Tocsin's own.
 public final class Integrations {
     /// All integration types.
     public static final List<IntegrationKind> KINDS =
@@ -44,7 +45,8 @@ public final class Integrations {
                     new JiraKind(),
                     new IncidentIoKind(),
                     new RocketChatKind(),
-                    new MattermostKind());
+                    new MattermostKind(),
+                    new TwilioKind());
 
     private Integrations() {}
 }

@@ -1,11 +1,16 @@
 package tocsin.pushover;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import tocsin.http.Answer;
+import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
+import tocsin.integration.Json;
 import tocsin.integration.MessageField;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
@@ -13,8 +18,12 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.integration.internal.FollowUps;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.Ticket;
 
 import java.io.IOException;
 import java.net.URI;
@@ -23,8 +32,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Sends a Pushover message. As in Alertmanager, all parameters are in the query.
-record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, MessageTemplates texts)
-        implements Provider {
+///
+/// A message of priority 2 rings until it is stopped, and has a receipt.
+///
+/// @param api the URL for messages, beside which are the receipts
+record Pushover(
+        HttpSender sender,
+        URI api,
+        Secret userKey,
+        Secret token,
+        MessageTemplates texts,
+        boolean acknowledges)
+        implements Provider, FollowUp.Alarm {
+    private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int TITLE_RUNES = 250;
     private static final TextLimit MESSAGE = new TextLimit(1024, Unit.CHARACTERS);
     private static final int URL_RUNES = 512;
@@ -84,13 +105,105 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Messag
         if (texts.ttl().isPositive()) {
             query.put("ttl", String.valueOf(texts.ttl().toSeconds()));
         }
-        return sender.deliver(
-                new Request(
-                        "POST",
-                        Urls.of(api + "?" + Urls.form(query)),
-                        new byte[0],
-                        Map.of("Content-Type", "text/plain"),
-                        Duration.ZERO));
+        return judge(
+                sender.send(
+                        new Request(
+                                "POST",
+                                Urls.of(api + "?" + Urls.form(query)),
+                                new byte[0],
+                                Map.of("Content-Type", "text/plain"),
+                                Duration.ZERO)));
+    }
+
+    /// A templated token cannot be rendered again later, so its receipt is of no use.
+    private Delivery judge(Answer response) throws IOException {
+        Map<String, Object> body = Json.object(response.body());
+        if (response.status() == TOO_MANY_REQUESTS && body.containsKey("errors")) {
+            return new Delivery.Refused(
+                    Delivery.Reason.RATE_LIMITED,
+                    "status 429: the messages of this month are used up");
+        }
+        String receipt = Json.text(body, "receipt");
+        return response.isSuccess()
+                        && receipt.matches("\\w{1,64}")
+                        && !token.reveal().contains("{{")
+                ? new Delivery.Delivered(
+                        new Ticket(receipt, "").data(), "status " + response.status())
+                : Answers.judge(response);
+    }
+
+    /// Leaves a minute to learn of a late acknowledgement.
+    @Override
+    public Duration lifetime() {
+        return Duration.ofSeconds(Math.min(MAX_EXPIRE_SECONDS, texts.expire().toSeconds()))
+                .plusMinutes(1);
+    }
+
+    @Override
+    public Result poll(String id) throws InterruptedException {
+        try {
+            Answer response =
+                    sender.send(
+                            new Request(
+                                    "GET",
+                                    receiptUrl(id + ".json?" + tokenField()),
+                                    new byte[0],
+                                    Map.of(),
+                                    RECEIPT_TIMEOUT));
+            if (!response.isSuccess()) {
+                return failure(response);
+            }
+            Map<String, Object> receipt = Json.object(response.text());
+            if (isSet(receipt, "acknowledged")) {
+                return new Ended(Receipt.State.ACKNOWLEDGED, "From Pushover");
+            }
+            return isSet(receipt, "expired")
+                    ? new Ended(Receipt.State.NOT_ANSWERED, "the alarm expired unanswered")
+                    : new Pending();
+        } catch (IOException e) {
+            return FollowUps.failed(e);
+        }
+    }
+
+    @Override
+    public Result cancel(String id) throws InterruptedException {
+        try {
+            Answer response =
+                    sender.send(
+                            new Request(
+                                    "POST",
+                                    receiptUrl(id + "/cancel.json"),
+                                    tokenField().getBytes(UTF_8),
+                                    Map.of("Content-Type", "application/x-www-form-urlencoded"),
+                                    RECEIPT_TIMEOUT));
+            return response.isSuccess()
+                    ? new Ended(Receipt.State.CANCELLED, "the alarm was cancelled")
+                    : failure(response);
+        } catch (IOException e) {
+            return FollowUps.failed(e);
+        }
+    }
+
+    private URI receiptUrl(String path) throws IOException {
+        return Urls.of(api.resolve("receipts/") + path);
+    }
+
+    private String tokenField() throws IOException {
+        return "token=" + Urls.encoded(token.reveal().strip());
+    }
+
+    private static boolean isSet(Map<String, Object> receipt, String flag) {
+        return String.valueOf(receipt.get(flag)).equals("1");
+    }
+
+    /// Pushover blocks a client that repeats requests which it has refused.
+    private static Result failure(Answer response) {
+        String status = "status code " + response.status();
+        return Answers.judge(response) instanceof Delivery.Refused
+                ? new Ended(
+                        Receipt.State.UNKNOWN,
+                        "Pushover refused the alarm's receipt with " + status)
+                : new Failed("unexpected " + status);
     }
 
     private String message(Renderer render) {

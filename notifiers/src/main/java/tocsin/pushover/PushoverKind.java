@@ -45,12 +45,22 @@ public final class PushoverKind implements IntegrationKind {
         var pushover =
                 new Pushover(
                         settings.sender(),
-                        api,
+                        messagesUrl(settings),
                         secret(settings, "user_key"),
                         secret(settings, "token"),
-                        texts(settings));
+                        texts(settings),
+                        settings.flag("acknowledge"));
+        if (pushover.acknowledges() && settings.text("token").contains("{{")) {
+            fields.problem("acknowledge", "needs a token that is not a template");
+        }
         settings.done("pushover");
         return settings.build(pushover);
+    }
+
+    private URI messagesUrl(Settings settings) {
+        return settings.text("api_url").isEmpty()
+                ? api
+                : Settings.folder(settings.url("api_url", "", "", "")).resolve("1/messages.json");
     }
 
     private static Secret secret(Settings settings, String key) {

@@ -78,7 +78,7 @@ final class AwsCredentialChain {
                                         .flatMap(profile -> profile.property("region")))
                         .orElseThrow(() ->
                                 new UnsendableException(
-                                        "region not configured in sns.sigv4.region or in default"
+                                        "region not configured in sigv4.region or in default"
                                                 + " credentials chain"));
     }
 

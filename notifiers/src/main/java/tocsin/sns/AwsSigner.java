@@ -16,10 +16,12 @@ import tocsin.url.WebUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Map;
 
-/// Signs SNS requests with the AWS SDK. Creating the first instance loads the SDK.
+/// Signs requests with the AWS SDK. Creating the first instance loads the SDK.
 final class AwsSigner {
     private final String region;
     private final AwsCredentialsProvider credentials;
@@ -44,33 +46,41 @@ final class AwsSigner {
 
     /// A signed `POST` of a form. Blocks while credentials are fetched.
     Request sign(URI url, byte[] form, Instant now) throws IOException {
-        SdkHttpRequest request =
+        Map<String, String> type =
+                Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8");
+        return sign(new Request("POST", url, form, type, Duration.ZERO), "sns", now);
+    }
+
+    /// A copy of a request with the headers of its signature. Blocks while credentials are fetched.
+    Request sign(Request plain, String service, Instant now) throws IOException {
+        URI url = plain.url();
+        SdkHttpRequest.Builder request =
                 SdkHttpRequest.builder()
-                        .method(SdkHttpMethod.POST)
+                        .method(SdkHttpMethod.fromValue(plain.method()))
                         .uri(url)
                         // `URI` has no host or port if the name contains an underscore.
                         .host(
                                 WebUrl.host(url)
                                         .orElseThrow(() ->
                                                 new UnsendableException("api_url has no host")))
-                        .port(WebUrl.port(url))
-                        .putHeader(
-                                "Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
-                        .build();
+                        .port(WebUrl.port(url));
+        plain.headers().forEach(request::putHeader);
         try {
             var signed =
                     AwsV4HttpSigner.create()
                             .sign(signing ->
                                     signing.identity(credentials.resolveCredentials())
-                                            .request(request)
-                                            .payload(ContentStreamProvider.fromByteArray(form))
+                                            .request(request.build())
+                                            .payload(
+                                                    ContentStreamProvider.fromByteArray(
+                                                            plain.body()))
                                             .putProperty(
-                                                    AwsV4HttpSigner.SERVICE_SIGNING_NAME, "sns")
+                                                    AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                                             .putProperty(AwsV4HttpSigner.REGION_NAME, region)
                                             .putProperty(
                                                     HttpSigner.SIGNING_CLOCK,
                                                     Clock.fixed(now, ZoneOffset.UTC)));
-            return AwsHttpClient.convert(signed.request(), form);
+            return AwsHttpClient.convert(signed.request(), plain.body());
         } catch (RuntimeException e) {
             throw failure(e);
         }

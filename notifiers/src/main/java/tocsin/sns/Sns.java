@@ -1,13 +1,9 @@
 package tocsin.sns;
 
-import org.jspecify.annotations.Nullable;
-
 import tocsin.http.Answer;
 import tocsin.http.Answers;
-import tocsin.http.FileVersion;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
-import tocsin.http.Secret;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
 import tocsin.integration.MessageField;
@@ -46,11 +42,10 @@ final class Sns implements Provider {
             Set.of("Throttling", "Throttled", "ThrottlingException", "KMSThrottling");
 
     private final HttpSender sender;
-    private final SigV4Settings sigv4;
+    private final RotatingSigner signers;
     private final MessageTemplates texts;
-    private final AwsEnvironment environment;
+
     private final InstantSource clock;
-    private volatile @Nullable CachedSigner cached;
 
     /// The templates of the destination and the message.
     record MessageTemplates(
@@ -67,28 +62,12 @@ final class Sns implements Provider {
         }
     }
 
-    /// A signer, and the version of the files that it was built from.
-    private record CachedSigner(String version, AwsSigner signer) {}
-
     Sns(HttpSender sender, SigV4Settings sigv4, MessageTemplates texts, Network.Rules rules) {
         this.sender = sender;
-        this.sigv4 = sigv4;
-        this.texts = texts;
-        this.environment = new AwsEnvironment(rules.environment());
-        this.clock = rules.clock();
-    }
 
-    /// Creates the signer on first use, and again when keys on disk are rotated.
-    private AwsSigner signer() throws IOException {
-        String version =
-                environment.version()
-                        + sigv4.secretKey().flatMap(Secret::file).map(FileVersion::of).orElse("");
-        CachedSigner current = cached;
-        if (current == null || !current.version().equals(version)) {
-            current = new CachedSigner(version, new AwsSigner(sigv4, environment, sender));
-            cached = current;
-        }
-        return current.signer();
+        this.texts = texts;
+        this.signers = new RotatingSigner(sigv4, new AwsEnvironment(rules.environment()), sender);
+        this.clock = rules.clock();
     }
 
     @Override
@@ -99,7 +78,7 @@ final class Sns implements Provider {
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        AwsSigner signer = signer();
+        AwsSigner signer = signers.current();
         String apiUrl = render.exact(texts.apiUrl());
         URI url = Settings.folder(Urls.of(apiUrl.isEmpty() ? signer.endpoint() : apiUrl));
         byte[] body = Urls.form(form(notification, render)).getBytes(StandardCharsets.UTF_8);

@@ -59,26 +59,7 @@ public final class SnsKind implements IntegrationKind {
     }
 
     private static SigV4Settings sigv4(Fields fields, Defaults defaults) {
-        var settings = new Settings(fields, defaults);
-        var sigv4 =
-                new SigV4Settings(
-                        settings.text("region"),
-                        settings.text("access_key"),
-                        settings.secret("secret_key"),
-                        settings.text("profile"),
-                        settings.text("role_arn"),
-                        settings.text("external_id"),
-                        settings.flag("use_fips_sts_endpoint"));
         fields.ignored("service_name", "requests are always signed for sns");
-        if (sigv4.accessKey().isEmpty() != sigv4.secretKey().isEmpty()) {
-            settings.missing(
-                    "must provide a AWS SigV4 Access key and Secret Key if credentials are"
-                            + " specified in the SigV4 config");
-        }
-        if (!sigv4.externalId().isEmpty() && sigv4.roleArn().isEmpty()) {
-            fields.problem("external_id", "external_id can only be used with role_arn");
-        }
-        fields.done("sigv4");
-        return sigv4;
+        return SigV4Settings.read(fields, new Settings(fields, defaults).secret("secret_key"));
     }
 }

@@ -25,7 +25,7 @@ final class MsTeamsV2Test {
                     .isEqualTo(
                             Json.object(
                                     """
-                                    {"type":"message","attachments":[{
+                                    {"type":"message","summary":"<msteamsv2.default.title>","attachments":[{
                                      "contentType":"application/vnd.microsoft.card.adaptive","contentUrl":null,"content":{
                                      "$schema":"http://adaptivecards.io/schemas/adaptive-card.json","type":"AdaptiveCard",
                                      "version":"1.2","body":[{"type":"TextBlock","text":"<msteamsv2.default.title>",

@@ -19,6 +19,7 @@ import tocsin.rocketchat.RocketChatKind;
 import tocsin.slack.SlackKind;
 import tocsin.sns.SnsKind;
 import tocsin.telegram.TelegramKind;
+import tocsin.twilio.internal.TwilioKind;
 import tocsin.victorops.VictorOpsKind;
 import tocsin.webex.WebexKind;
 import tocsin.webhook.WebhookKind;
@@ -121,6 +122,12 @@ final class Subjects {
                             new MattermostKind(),
                             "{webhook_url: 'URL/secret-token', channel: c}",
                             OK),
+                    of(
+                            "twilio",
+                            new TwilioKind(),
+                            "{api_url: 'URL', account_sid: AC1, auth_token: secret-token, from:"
+                                    + " '+15555550100', to: '+15555550101'}",
+                            Sink.json(201, "{\"sid\":\"CA1\"}")),
                     of(
                             "pagerduty-v1",
                             url -> new PagerDutyKind(URI.create(url)),

@@ -52,7 +52,8 @@ final class SnsTest {
                                 Map.of(),
                                 "{api_url: '{{ fail }}', phone_number: '+1', sigv4: {}}")
                         .send(Fixtures.notification(Fixtures.firing("a")));
-        assertThat(((Refused) delivery).cause()).startsWith("region not configured in sns.sigv4");
+        assertThat(((Refused) delivery).cause())
+                .startsWith("region not configured in sigv4.region");
     }
 
     @Test

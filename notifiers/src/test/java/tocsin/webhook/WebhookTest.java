@@ -3,6 +3,8 @@ package tocsin.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
@@ -10,6 +12,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
 
+import java.util.List;
 import java.util.Map;
 
 final class WebhookTest {
@@ -118,5 +121,33 @@ final class WebhookTest {
                         Fixtures.read(new WebhookKind(), Map.of(), "url: http://example.test/")
                                 .hasTemplatedTarget())
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0012", "disk: 95% # full", "no", "", "[a]", "a\u0085b\u007f", "😀"})
+    void markedValuesAndJsonKeepTheirText(String text) throws Exception {
+        try (var sink = new Sink(Sink.text(200, ""))) {
+            Fixtures.read(
+                            new WebhookKind(),
+                            Fixtures.withTemplates(),
+                            """
+                            url: '%s'
+                            payload:
+                              marked: '{{/* text */}}{{ (index .Alerts 0).Annotations.description }}'
+                              nested: ['{{/*text*/ -}} is: {{ (index .Alerts 0).Annotations.description }}']
+                              json: '{{ list (index .Alerts 0).Annotations.description | toJson }}'
+                            """
+                                    .formatted(sink.url()))
+                    .send(Fixtures.group(1, text));
+            assertThat(sink.request().json())
+                    .isEqualTo(
+                            Map.of(
+                                    "marked",
+                                    text,
+                                    "nested",
+                                    List.of("is: " + text),
+                                    "json",
+                                    List.of(text)));
+        }
     }
 }

@@ -32,7 +32,9 @@ public record Rejection(Instant at, Reason reason, Labels labels, boolean exact,
         return !isOfSamples()
                 && reason != Reason.FORWARDING_FAILED
                 && reason != Reason.RELOAD_FAILED
-                && reason != Reason.FILE_QUARANTINED;
+                && reason != Reason.FILE_QUARANTINED
+                && reason != Reason.UPLOAD_REJECTED
+                && reason != Reason.RULE_REMOVED;
     }
 
     /// The event to store. What was rejected may be of any size, so its text is shortened.

@@ -94,6 +94,12 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         /// Replicates the pause, and whether a destination with a fixed target is down.
         void replicate(Instant pausedUntil, boolean down);
 
+        /// When the next request may be made, if requests must be far apart. Each of them then
+        /// takes all waiting deliveries.
+        default Optional<Instant> turn() {
+            return Optional.empty();
+        }
+
         /// Updates the metrics.
         void report(int queued, boolean paused);
     }
@@ -128,6 +134,11 @@ public final class DestinationQueue<V extends QueuedDelivery> {
             target.reset();
             endBackoffs(target);
         }
+        serve();
+    }
+
+    /// Reports that [Owner#turn] has changed.
+    public void turnChanged() {
         serve();
     }
 
@@ -306,9 +317,10 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     }
 
     private boolean isDigestDue(Target<V> target) {
-        return limits.digestAbove() > 0
-                && waiting.size() > limits.digestAbove()
-                && waiting.hasWaitedSince(target, loop.now().minus(limits.digestAfter()));
+        return owner.turn().isPresent()
+                || (limits.digestAbove() > 0
+                        && waiting.size() > limits.digestAbove()
+                        && waiting.hasWaitedSince(target, loop.now().minus(limits.digestAfter())));
     }
 
     private List<V> digest(Target<V> target) {
@@ -330,8 +342,9 @@ public final class DestinationQueue<V extends QueuedDelivery> {
 
     private Duration delay() {
         Instant now = loop.now();
-        if (pausedUntil.isAfter(now)) {
-            return Duration.between(now, pausedUntil);
+        Instant until = owner.turn().filter(pausedUntil::isBefore).orElse(pausedUntil);
+        if (until.isAfter(now)) {
+            return Duration.between(now, until);
         }
         return limiter == null ? Duration.ZERO : limiter.delay(now, tokenInterval());
     }

@@ -58,6 +58,7 @@ public final class Backlog implements AlertStore.Listener {
             EventLoop loop,
             Peers peers,
             BacklogTable table,
+            Holds holds,
             AlertStore alerts,
             Writer writer,
             Silences silences,
@@ -144,7 +145,13 @@ public final class Backlog implements AlertStore.Listener {
     /// resolved at once instead, because the end of its inhibitor would have it notified.
     private boolean couldOutlastInhibitor(Alert incident) {
         return isStoredAsFiring(BacklogEntry.Key.of(incident))
+                && !isHeld(incident.fingerprint())
                 && parts.routing().get().canBeInhibited(incident);
+    }
+
+    private boolean isHeld(Fingerprint alert) {
+        Alert stored = parts.alerts().get(alert);
+        return stored != null && parts.holds().isHeld(stored);
     }
 
     /// Makes an incident count as ended even if the rule's clock is ahead of this loop's.
@@ -350,7 +357,13 @@ public final class Backlog implements AlertStore.Listener {
         parts.alerts()
                 .forEach(stored -> {
                     if (table.missed(stored.alert()).isEmpty()) {
-                        each.accept(Lifetime.of(stored.alert()));
+                        Alert alert = stored.alert();
+                        each.accept(
+                                Lifetime.of(
+                                        parts.holds()
+                                                .endOf(alert)
+                                                .map(alert::endingAt)
+                                                .orElse(alert)));
                     }
                 });
     }

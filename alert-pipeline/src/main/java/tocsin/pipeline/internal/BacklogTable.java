@@ -197,6 +197,11 @@ public final class BacklogTable {
                 .orElse(stored);
     }
 
+    /// Whether an alert stands for a missed incident.
+    public boolean isMissed(Alert alert) {
+        return missed(alert).isPresent();
+    }
+
     /// Wraps a mute stage, so that it mutes a missed incident as it would have at the time.
     public MuteStage judging(MuteStage present) {
         return new MuteStage() {

@@ -29,8 +29,14 @@ public sealed interface Detail extends Description {
     /// Tocsin's own words, which neither name nor count alerts.
     record Note(String text) implements Detail {}
 
-    /// Why a notification was not sent, in words that neither name nor count alerts.
-    record Held(Reason reason, String text) implements Detail {}
+    /// Why a notification was not sent, or what became of a call or message, in words that neither
+    /// name nor count alerts.
+    record Held(Reason reason, String text) implements Detail {
+        /// Whether an event only adds an outcome to a notification that was sent.
+        public static boolean isOutcome(Description description) {
+            return description instanceof Held held && held.reason == Reason.SENT;
+        }
+    }
 
     /// Text that can quote the event's own alerts or silence, or what people wrote about them.
     record Quote(String text) implements Detail {}

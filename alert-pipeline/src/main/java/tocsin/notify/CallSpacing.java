@@ -1,0 +1,95 @@
+package tocsin.notify;
+
+import tocsin.cluster.RendezvousHash;
+import tocsin.loop.EventLoop;
+import tocsin.outbox.Pause;
+import tocsin.outbox.Pauses;
+import tocsin.outbox.Place;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Keeps the calls to one phone a minute apart, across receivers and members.
+///
+/// A member reserves the phone before it calls, under a key of its own in the replicated map
+/// `pauses`. All members rank themselves by the phone, and each waits one peer timeout longer than
+/// the one before it. The first therefore calls for all groups. If two reserve at once, they learn
+/// that while they take their leases, and step back. Members that are cut off from each other can
+/// each make a call. Confined to the pipeline's loop.
+final class CallSpacing {
+    /// More delays the alerts that follow a call; less calls a person who is still listening.
+    private static final Duration GAP = Duration.ofMinutes(1);
+
+    private final String phone;
+    private final Place own;
+    private final Pauses pauses;
+    private final Peers peers;
+    private final EventLoop loop;
+    private final Duration peerTimeout;
+    private final Map<Place, Pause> reservations = new HashMap<>();
+
+    CallSpacing(String phone, Pauses pauses, Peers peers, EventLoop loop, Duration peerTimeout) {
+        this.phone = phone;
+        this.own = new Place(peers.self(), "phone#" + phone, 0);
+        this.pauses = pauses;
+        this.peers = peers;
+        this.loop = loop;
+        this.peerTimeout = peerTimeout;
+        pauses.forEach(this::observe);
+    }
+
+    String phone() {
+        return phone;
+    }
+
+    /// Returns whether an entry is a reservation of this phone. One from a clock that is far ahead
+    /// is ignored.
+    boolean observe(Place key, Pause pause) {
+        if (!key.integration().equals(own.integration())
+                || pause.at().isAfter(loop.now().plus(GAP))) {
+            return false;
+        }
+        reservations.values().removeIf(old -> old.until().plus(Pause.LONGEST).isBefore(loop.now()));
+        reservations.put(key, pause);
+        return true;
+    }
+
+    /// When this member may call.
+    Instant turn() {
+        return reservations.values().stream()
+                .map(Pause::until)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH)
+                .plus(rankDelay());
+    }
+
+    /// How long to step back because a peer has reserved the phone too; zero if none has.
+    Duration conflict() {
+        return reservations.entrySet().stream()
+                        .anyMatch(each ->
+                                !each.getKey().equals(own)
+                                        && each.getValue().until().isAfter(loop.now()))
+                ? rankDelay().plusSeconds(1)
+                : Duration.ZERO;
+    }
+
+    private Duration rankDelay() {
+        return peerTimeout.multipliedBy(RendezvousHash.rank(peers.telling(), peers.self(), phone));
+    }
+
+    void reserve() {
+        write(loop.now().plus(GAP));
+    }
+
+    /// Ends an attempt. One that made no call gives the peers their turn back.
+    void finish(boolean mayHaveCalled) {
+        write(mayHaveCalled ? loop.now().plus(GAP) : Instant.EPOCH);
+    }
+
+    private void write(Instant until) {
+        pauses.write(own, new Pause(loop.now(), until, false));
+    }
+}

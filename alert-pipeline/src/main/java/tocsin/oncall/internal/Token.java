@@ -1,0 +1,7 @@
+package tocsin.oncall.internal;
+
+/// A secret that permits one route.
+public interface Token {
+    /// Whether a client has presented it. This may read a file.
+    boolean matches(String presented);
+}
