@@ -35,4 +35,13 @@ public interface AlertSink {
             accept(List.of(incident));
         }
     }
+
+    /// Accepts missed incidents of alerts that have been sent as firing again since. They belong in
+    /// the history, and must not end those alerts. By default, they are ignored. Does not block.
+    default void acceptOvertaken(List<Alert> incidents) {}
+
+    /// Announces that these alerts have ended on the samples so far, although [#accept] is about to
+    /// get them as firing, with the same update time. Their resolution waits for late samples. Each
+    /// has the end that it would get. By default, this is ignored. Does not block.
+    default void held(List<Alert> alerts) {}
 }

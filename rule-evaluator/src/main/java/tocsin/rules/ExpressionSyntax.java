@@ -8,6 +8,21 @@ public interface ExpressionSyntax {
     /// @throws IllegalArgumentException with the parser's message and position
     void check(String text);
 
+    /// The syntax of a group's expressions, which depends on its storage.
+    ///
+    /// @throws IllegalArgumentException if that storage cannot evaluate the group
+    default ExpressionSyntax ofGroup(
+            String file, String group, RuleGroupSpec.Extensions extensions) {
+        if (extensions.logsQl()) {
+            throw new IllegalArgumentException(
+                    "\"type: vlogs\" needs a query storage with \"language: logsql\"");
+        }
+        if (extensions.changesRequests()) {
+            throw new IllegalArgumentException("\"params\" and \"headers\" need a query storage");
+        }
+        return this;
+    }
+
     /// Validates a template of an alerting rule.
     ///
     /// @throws IllegalArgumentException with the same message as Prometheus

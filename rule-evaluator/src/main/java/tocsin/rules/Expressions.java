@@ -13,6 +13,11 @@ public interface Expressions {
     /// @throws IllegalArgumentException with the parser's message and position
     Expression compile(String text);
 
+    /// A cheap expression that only a working storage can evaluate.
+    default Expression probe() {
+        return compile("tocsin:storage_probe");
+    }
+
     /// The rules of one group, which share an evaluation time.
     ///
     /// @param texts their expressions

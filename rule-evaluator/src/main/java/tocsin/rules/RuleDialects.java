@@ -4,17 +4,19 @@ import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The keys that Thanos, Mimir and vmalert add to rule files. A key is accepted if its value asks
-/// for what Tocsin does anyway; otherwise the error names the dialect.
+/// The keys that Thanos, Mimir and vmalert add to rule files. A key that changes results is
+/// honoured or refused by name, and one that only tunes the other program gives a warning.
 final class RuleDialects {
     private static final String STORAGES = "configure a storage for the group in tocsin.yml";
-    private static final String REMOVE = "remove it";
+    private static final String DEBUG = "the console shows each evaluation of a rule";
 
     /// A key of another program.
     ///
@@ -29,33 +31,18 @@ final class RuleDialects {
                             Set.of("", "warn", "abort"),
                             "use warn or abort"),
                     new Key("source_tenants", "Mimir", Set.of(), STORAGES),
-                    new Key("align_evaluation_time_on_interval", "Mimir", Set.of("false"), REMOVE),
                     new Key(
                             "type",
                             "vmalert",
-                            Set.of("", "prometheus"),
-                            "only prometheus is supported"),
-                    new Key(
-                            "concurrency",
-                            "vmalert",
-                            Set.of("0", "1"),
-                            "use evaluation.concurrency in tocsin.yml"),
-                    new Key("eval_offset", "vmalert", Set.of(), REMOVE),
-                    new Key("eval_alignment", "vmalert", Set.of("false"), REMOVE),
-                    new Key("params", "vmalert", Set.of(), STORAGES),
-                    new Key("headers", "vmalert", Set.of(), STORAGES),
+                            Set.of("", "prometheus", "vlogs"),
+                            "only prometheus and vlogs are supported"),
                     new Key("tenant", "vmalert", Set.of(""), STORAGES),
                     new Key(
                             "extra_filter_labels",
                             "vmalert",
                             Set.of(),
                             "add the matchers to the expressions"),
-                    new Key("notifier_headers", "vmalert", Set.of(), "use alerting in tocsin.yml"),
-                    new Key("debug", "vmalert", Set.of("false"), REMOVE));
-    private static final List<Key> RULE =
-            List.of(
-                    new Key("debug", "vmalert", Set.of("false"), REMOVE),
-                    new Key("update_entries_limit", "vmalert", Set.of(), REMOVE));
+                    new Key("notifier_headers", "vmalert", Set.of(), "use alerting in tocsin.yml"));
 
     private RuleDialects() {}
 
@@ -75,12 +62,58 @@ final class RuleDialects {
         return offsets.stream().findFirst();
     }
 
-    static void checkGroup(Fields group) {
+    static RuleGroupSpec.Extensions extensions(Fields group) {
         GROUP.forEach(key -> check(group, key));
+        if (group.integer("concurrency").orElse(0L) > 1) {
+            group.ignored("concurrency", "use evaluation.concurrency in tocsin.yml");
+        }
+        group.ignored("debug", DEBUG);
+        boolean aligned =
+                Stream.of("eval_alignment", "align_evaluation_time_on_interval")
+                        .map(group::bool)
+                        .toList()
+                        .contains(Optional.of(true));
+        return new RuleGroupSpec.Extensions(
+                group.node("type").orElse(null) instanceof YamlNode.Scalar type
+                        && type.text().equalsIgnoreCase("vlogs"),
+                group.duration("eval_offset")
+                        .or(() -> Optional.of(Duration.ZERO).filter(_ -> aligned)),
+                parameters(group),
+                headers(group));
+    }
+
+    private static Map<String, List<String>> parameters(Fields group) {
+        var parameters = new HashMap<String, List<String>>();
+        group.fields("params")
+                .ifPresent(fields ->
+                        fields.keys().forEach(name -> parameters.put(name, fields.texts(name))));
+        // Tocsin sends it anyway.
+        parameters.remove("nocache");
+        for (String name : List.of("query", "time", "start", "end")) {
+            if (parameters.containsKey(name)) {
+                group.problem("params", "the parameter \"" + name + "\" is set by each evaluation");
+            }
+        }
+        return parameters;
+    }
+
+    private static Map<String, String> headers(Fields group) {
+        var headers = new HashMap<String, String>();
+        for (String line : group.texts("headers")) {
+            String[] parts = line.split(":", 2);
+            if (parts.length == 2 && parts[0].strip().matches("[\\w-]+")) {
+                headers.put(parts[0].strip(), parts[1].strip());
+            } else {
+                group.problem("headers", "expected each header as \"Name: value\"");
+            }
+        }
+        return headers;
     }
 
     static void checkRule(Fields rule) {
-        RULE.forEach(key -> check(rule, key));
+        rule.keys().stream()
+                .filter(Set.of("debug", "update_entries_limit")::contains)
+                .forEach(key -> rule.ignored(key, DEBUG));
     }
 
     private static void check(Fields fields, Key key) {

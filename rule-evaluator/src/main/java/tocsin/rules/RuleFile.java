@@ -111,20 +111,33 @@ public final class RuleFile {
         Optional<Duration> offset = RuleDialects.queryOffset(fields);
         long limit = fields.integer("limit").orElse(0L);
         SequencedMap<String, String> labels = labels(fields);
+        RuleGroupSpec.Extensions extensions =
+                unknown == Unknown.REFUSED
+                        ? RuleDialects.extensions(fields)
+                        : RuleGroupSpec.Extensions.NONE;
+        ExpressionSyntax language = _ -> {};
+        try {
+            language = syntax.ofGroup(file, name, extensions);
+        } catch (IllegalArgumentException e) {
+            fields.problem("name", "group \"" + name + "\": " + e.getMessage());
+        }
         var rules = new ArrayList<RuleSpec>();
         for (Fields rule : entries(fields, "rules")) {
             String where = "group \"" + name + "\", rule " + (rules.size() + 1);
-            rules.add(rule(rule, where, labels));
+            rules.add(rule(rule, where, labels, language));
         }
-        if (unknown == Unknown.REFUSED) {
-            RuleDialects.checkGroup(fields);
-        }
+
         done(fields, "a rule group");
         int bounded = Math.clamp(limit, 0, Integer.MAX_VALUE);
-        return new RuleGroupSpec(file, name, interval, offset, bounded, rules);
+        return new RuleGroupSpec(
+                file, name, interval, offset, bounded, rules, Optional.empty(), extensions);
     }
 
-    private RuleSpec rule(Fields fields, String where, SequencedMap<String, String> groupLabels) {
+    private RuleSpec rule(
+            Fields fields,
+            String where,
+            SequencedMap<String, String> groupLabels,
+            ExpressionSyntax language) {
         Optional<String> record = fields.text("record").filter(text -> !text.isEmpty());
         Optional<String> alert = fields.text("alert").filter(text -> !text.isEmpty());
         String place = where + ", \"" + record.or(() -> alert).orElse("") + "\": ";
@@ -133,7 +146,7 @@ public final class RuleFile {
         } else if (record.isEmpty() && alert.isEmpty()) {
             fields.problem("record", place + "one of 'record' or 'alert' must be set");
         }
-        String expression = expression(fields, place);
+        String expression = expression(fields, place, language);
         var labels = new LinkedHashMap<>(groupLabels);
         labels.putAll(labels(fields));
         RuleSpec rule =
@@ -151,14 +164,14 @@ public final class RuleFile {
         return rule;
     }
 
-    private String expression(Fields fields, String place) {
+    private static String expression(Fields fields, String place, ExpressionSyntax language) {
         String text = fields.text("expr", "");
         if (text.isEmpty()) {
             fields.problem("expr", place + "field 'expr' must be set in rule");
             return text;
         }
         try (var _ = RequestMemory.temporary()) {
-            syntax.check(text);
+            language.check(text);
         } catch (IllegalArgumentException e) {
             fields.problem("expr", place + "could not parse expression: " + e.getMessage());
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A validated rule group.
@@ -16,6 +17,7 @@ import java.util.Optional;
 /// @param queryOffset empty for the global default
 /// @param limit the maximum number of series or alerts for each rule; 0 for no limit
 /// @param scope the only series that its rules may read; empty for all
+/// @param extensions the keys that other rule engines add
 public record RuleGroupSpec(
         String file,
         String name,
@@ -23,7 +25,60 @@ public record RuleGroupSpec(
         Optional<Duration> queryOffset,
         int limit,
         List<RuleSpec> rules,
-        Optional<Scope> scope) {
+        Optional<Scope> scope,
+        Extensions extensions) {
+    /// The keys of vmalert and Mimir that change a group's results.
+    ///
+    /// @param logsQl whether it has `type: vlogs`
+    /// @param phase its evaluation time within the interval; empty to derive that from its name
+    /// @param parameters added to each query
+    /// @param headers added to each query; they may be secret
+    public record Extensions(
+            boolean logsQl,
+            Optional<Duration> phase,
+            Map<String, List<String>> parameters,
+            Map<String, String> headers) {
+        /// Those of a plain Prometheus group.
+        public static final Extensions NONE =
+                new Extensions(false, Optional.empty(), Map.of(), Map.of());
+
+        /// Copies the maps.
+        public Extensions {
+            parameters = Map.copyOf(parameters);
+            headers = Map.copyOf(headers);
+        }
+
+        /// Whether it adds anything to a query.
+        public boolean changesRequests() {
+            return !parameters.isEmpty() || !headers.isEmpty();
+        }
+
+        @Override
+        public String toString() {
+            return "Extensions["
+                    + logsQl
+                    + ", "
+                    + phase
+                    + ", "
+                    + parameters.keySet()
+                    + ", "
+                    + headers.keySet()
+                    + "]";
+        }
+    }
+
+    /// A group without extensions.
+    public RuleGroupSpec(
+            String file,
+            String name,
+            Optional<Duration> interval,
+            Optional<Duration> queryOffset,
+            int limit,
+            List<RuleSpec> rules,
+            Optional<Scope> scope) {
+        this(file, name, interval, queryOffset, limit, rules, scope, Extensions.NONE);
+    }
+
     /// Copies the rules.
     public RuleGroupSpec {
         rules = List.copyOf(rules);
@@ -42,7 +97,8 @@ public record RuleGroupSpec(
 
     /// This group in another file, which also changes its key and its evaluation times.
     public RuleGroupSpec inFile(String other) {
-        return new RuleGroupSpec(other, name, interval, queryOffset, limit, rules, scope);
+        return new RuleGroupSpec(
+                other, name, interval, queryOffset, limit, rules, scope, extensions);
     }
 
     /// This group as a team's: its rules read only the team's series, and label their results.
@@ -56,7 +112,7 @@ public record RuleGroupSpec(
         List<RuleSpec> labelled =
                 rules.stream().map(rule -> labelled(rule, team.label(), value)).toList();
         return new RuleGroupSpec(
-                file, name, interval, queryOffset, limit, labelled, Optional.of(team));
+                file, name, interval, queryOffset, limit, labelled, Optional.of(team), extensions);
     }
 
     private static RuleSpec labelled(RuleSpec rule, String label, String value) {
@@ -91,7 +147,7 @@ public record RuleGroupSpec(
     ///
     /// @param every the group's effective interval
     public Instant slotAtOrAfter(Instant from, Duration every) {
-        Instant slot = Slots.of(file, name, every).atOrBefore(from);
+        Instant slot = Slots.of(file, name, extensions.phase(), every).atOrBefore(from);
         return slot.isBefore(from) ? slot.plus(every) : slot;
     }
 }

@@ -147,7 +147,7 @@ public record RuleGroupView(
     public record LateAlert(Labels labels, Effect effect, Instant since) {
         /// The possible effects.
         public enum Effect {
-            /// It is not in the result, and keeps its state because samples are overdue.
+            /// It has ended, and its resolution waits because samples are overdue.
             HELD,
             /// Its last incident was found in a backlog, and was sent late with its original times.
             FROM_BACKLOG,

@@ -50,8 +50,8 @@ public record RuleSettings(
     /// @param concurrency how many rules may run in addition to one for each group
     /// @param inputWait how long a group waits for the groups that record its input
     /// @param restoration applies to `for` timers without replicated state
-    /// @param lateDataTolerance how long an alert keeps its state while its series are overdue;
-    ///   empty for the query lookback
+    /// @param lateDataTolerance how long a resolution waits while the series of its alert are
+    ///   overdue; empty for the query lookback
     /// @param maxSettle the longest that an evaluation waits after its time for whole scrapes
     public record Operation(
             Downtime downtime,

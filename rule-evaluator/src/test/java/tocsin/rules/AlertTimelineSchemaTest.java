@@ -16,8 +16,7 @@ class AlertTimelineSchemaTest extends SchemaProperties<RuleAlertKey, AlertTimeli
     private static AlertTimeline timeline(Draw draw) {
         Supplier<Instant> time = () -> Instant.ofEpochMilli(draw.longBetween(0, 1L << 42));
         return new AlertTimeline(
-                draw.optional(
-                        () -> new AlertTimeline.Hold(time.get(), time.get(), draw.optional(time))),
+                draw.optional(() -> new AlertTimeline.Hold(time.get(), draw.optional(time))),
                 draw.list(
                         0,
                         3,
@@ -25,8 +24,6 @@ class AlertTimelineSchemaTest extends SchemaProperties<RuleAlertKey, AlertTimeli
                                 new AlertTimeline.Episode(
                                         time.get(), draw.optional(time), time.get())),
                 draw.list(0, 3, () -> new AlertTimeline.Span(time.get(), time.get())),
-                draw.optional(() ->
-                        new AlertTimeline.Correction(draw.random().nextBoolean(), time.get())),
                 time.get());
     }
 }

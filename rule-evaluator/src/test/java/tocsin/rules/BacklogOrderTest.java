@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// Flapping alerts whose senders stall together, and deliver their backlogs at different speeds.
-/// New incidents then begin while the rewind waits.
+/// New incidents then begin before the rewind.
 class BacklogOrderTest {
     private static final int SEEDS = Integer.getInteger("seeds", 40);
     private static final List<String> MEMBERS = List.of("a", "b", "c");
@@ -32,12 +32,12 @@ class BacklogOrderTest {
             "groups: [{name: g, interval: 2s, rules: [{alert: High, expr: load == 1, for: 2s}]}]";
 
     @Test
-    void everyIncidentIsSentInOrder() {
+    void everyIncidentIsSentOnceOrRecorded() {
         Seeded.forAll(SEEDS, Trial::new, Trial::check);
     }
 
     @Test
-    void everyIncidentIsSentInOrderAlthoughAMemberFailsBeforeTheRewind() {
+    void thatHoldsAlthoughAMemberFailsBeforeTheRewind() {
         Seeded.forAll(SEEDS, Trial::new, trial -> trial.killOneMember().check());
     }
 
@@ -96,15 +96,31 @@ class BacklogOrderTest {
 
             assertThat(oracle.incidents).hasSizeGreaterThan(20);
             for (Incident incident : oracle.incidents) {
+                if (incident.end().isAfter(end)) {
+                    continue;
+                }
                 List<Page> pages =
                         cluster.pager.pages().stream()
                                 .filter(page -> page.labels.equals(incident.labels()))
                                 .toList();
-                assertThat(pages).as("%s", pages).extracting(page -> page.start).isSorted();
-                assertThat(pages)
-                        .as("%s in %s", incident, pages)
-                        .satisfiesOnlyOnce(
-                                page -> assertThat(page.start).isEqualTo(incident.start()));
+                List<Page> own =
+                        pages.stream().filter(page -> page.asStated().overlaps(incident)).toList();
+                boolean overtaken =
+                        cluster.overtaken.stream()
+                                .anyMatch(alert ->
+                                        alert.labels().equals(incident.labels())
+                                                && alert.startsAt().equals(incident.start()));
+                assertThat(own).as("%s in %s", incident, pages).hasSize(overtaken ? 0 : 1);
+                assertThat(own)
+                        .noneMatch(page -> page.expired || page.resolved.isBefore(incident.end()));
+                if (overtaken) {
+                    assertThat(pages)
+                            .as("%s in %s", incident, pages)
+                            .anyMatch(page ->
+                                    page.start.isAfter(incident.end())
+                                            && page.start.isBefore(
+                                                    start.plusMillis(stallEnd + 30_000)));
+                }
             }
         }
 

@@ -1,12 +1,12 @@
 package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.rules.Oracle.Incident;
@@ -24,13 +24,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
-/// Compares random rules over random samples with the plain fold over the complete samples: first
-/// with punctual senders, then with lagging ones, then with member faults.
+/// Compares random rules over random samples with the plain fold. Without a fault, that is the fold
+/// over the samples that had arrived, and with one, over the complete samples.
 class InvariantsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 12);
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
@@ -38,21 +36,82 @@ class InvariantsTest {
     /// The longest interval of a group, the largest settle time and the time to evaluate.
     private static final Duration SLACK = Duration.ofSeconds(40);
 
-    @Test
-    void punctualSendersGiveThePagesAndValuesOfThePlainFold() {
-        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkPunctual);
+    private enum Mode {
+        PUNCTUAL,
+        OLD_TIMESTAMPS,
+        LAGGING,
+        CRASHES,
+        CUT_OFF
     }
 
-    @Test
-    void aRewindReopensNoIncidentThatWasResolved() {
-        Seeded.forSeed(232, Trial::new, InvariantsTest::checkPunctual);
-    }
-
-    /// In these cases, an irregular series has another usual interval over a longer time.
     @ParameterizedTest
-    @ValueSource(ints = {385, 1602, 1778})
-    void aRewindSplitsNoIncidentOfAnIrregularSeries(int seed) {
-        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkPunctual);
+    @EnumSource
+    void pagesAndValuesAreThoseOfThePlainFold(Mode mode) {
+        Seeded.forAll(SEEDS, Trial::new, trial -> check(mode, trial));
+    }
+
+    /// Each of these has found a fault.
+    @ParameterizedTest
+    @CsvSource({
+        "PUNCTUAL, 232",
+        "PUNCTUAL, 385",
+        "PUNCTUAL, 1602",
+        "PUNCTUAL, 1778",
+        "LAGGING, 75",
+        "LAGGING, 163",
+        "LAGGING, 295",
+        "LAGGING, 422",
+        "LAGGING, 17",
+        "CRASHES, 7",
+        "LAGGING, 146",
+        "LAGGING, 153",
+        "CRASHES, 122",
+        "CRASHES, 152",
+        "CUT_OFF, 157",
+        "CRASHES, 136",
+        "CRASHES, 176",
+        "CRASHES, 214",
+        "CRASHES, 281",
+        "CRASHES, 459",
+        "CUT_OFF, 113",
+        "LAGGING, 10161",
+        "LAGGING, 10609"
+    })
+    void regressionSeedsPass(Mode mode, int seed) {
+        Seeded.forSeed(seed, Trial::new, trial -> check(mode, trial));
+    }
+
+    /// One seed for each kind of failure that RELIABILITY.md lists. In the first, a stall begins
+    /// before the series is overdue. In the others, a backlog arrives out of order, or a member
+    /// restarts.
+    @ParameterizedTest
+    @CsvSource({
+        "LAGGING, 10866, early resolutions",
+        "LAGGING, 11803, early resolutions",
+        "LAGGING, 11624, Expecting empty",
+        "CRASHES, 10494, Expecting empty",
+        "CRASHES, 11332, resolved +1000000000"
+    })
+    void knownFailuresRemain(Mode mode, int seed, String failure) {
+        assertThatThrownBy(() -> regressionSeedsPass(mode, seed)).hasMessageContaining(failure);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("soak")
+    void manySeedsPass(Mode mode) {
+        Seeded.forAll(2_000, Trial::new, trial -> check(mode, trial));
+    }
+
+    private static void check(Mode mode, Trial trial) {
+        switch (mode) {
+            case PUNCTUAL -> checkPunctual(trial);
+            case OLD_TIMESTAMPS -> checkPunctual(trial.withOldTimestamps());
+            case LAGGING -> checkLagging(trial);
+            case CRASHES -> checkCrashes(trial);
+            case CUT_OFF -> checkCutOff(trial);
+        }
+        assertThat(trial.pages()).as("expired pages").noneMatch(page -> page.expired);
     }
 
     private static void checkPunctual(Trial trial) {
@@ -61,21 +120,8 @@ class InvariantsTest {
         trial.assertRecordIsComplete();
         trial.assertNothingEndsEarly();
         trial.assertPagesAreThoseOfTheOracle();
+        assertThat(trial.members.get("a").metric("tocsin_rule_rewinds")).isZero();
         assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds")).isBetween(5.0, 6.0);
-    }
-
-    @Test
-    void laggingSendersLoseNoIncidentAndResolveNothing() {
-        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkLagging);
-    }
-
-    /// In these cases, a rewind starts within `keep_firing_for`, within an incident that was
-    /// withdrawn, within a pending period that only an earlier rewind saw, and just after an alert
-    /// began to be kept firing.
-    @ParameterizedTest
-    @ValueSource(ints = {75, 163, 295, 422})
-    void aRewindStartsFromTheRightState(int seed) {
-        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkLagging);
     }
 
     private static void checkLagging(Trial trial) {
@@ -85,33 +131,11 @@ class InvariantsTest {
         trial.assertLateButRight();
     }
 
-    @Test
-    void crashesAndReloadsDuringALagChangeNothing() {
-        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkCrashes);
-    }
-
-    @Test
-    void aRuleThatRunsWhileItsInputIsRewoundIsCorrectedToo() {
-        Seeded.forSeed(214, Trial::new, InvariantsTest::checkCrashes);
-    }
-
-    /// In these cases, a backlog shows that an alert returned just before its hold ended.
-    @ParameterizedTest
-    @ValueSource(ints = {176, 459})
-    void aReturnContinuesNoIncidentThatWasResolved(int seed) {
-        Seeded.forSeed(seed, Trial::new, InvariantsTest::checkCrashes);
-    }
-
     private static void checkCrashes(Trial trial) {
         trial.lag();
         List.of("a", "b", "c").subList(0, trial.random.nextBoolean() ? 1 : 3).forEach(trial::start);
         trial.run(trial::crashOrReload);
         trial.assertLateButRight();
-    }
-
-    @Test
-    void aMemberThatIsCutOffResolvesNothingAndAgreesAfterwards() {
-        Seeded.forAll(SEEDS, Trial::new, InvariantsTest::checkCutOff);
     }
 
     private static void checkCutOff(Trial trial) {
@@ -122,50 +146,6 @@ class InvariantsTest {
         trial.assertNothingEndsEarly();
         trial.assertEveryIncidentIsPaged();
         trial.assertNothingStaysOpen();
-    }
-
-    /// The modes of this test.
-    private enum Mode {
-        PUNCTUAL(InvariantsTest::checkPunctual, Set.of()),
-        LAGGING(InvariantsTest::checkLagging, Set.of()),
-        CRASHES(InvariantsTest::checkCrashes, Set.of(136, 281)),
-        CUT_OFF(InvariantsTest::checkCutOff, Set.of(113));
-
-        @SuppressWarnings("ImmutableEnumChecker") // A method reference.
-        private final Seeded.Check<Trial> check;
-
-        /// Known faults of the product. A new owner guesses from the rule state what receivers were
-        /// sent, so it leaves a page to expire, or sends a resolved incident again.
-        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
-        private final Set<Integer> failing;
-
-        Mode(Seeded.Check<Trial> check, Set<Integer> failing) {
-            this.check = check;
-            this.failing = failing;
-        }
-
-        boolean fails(int seed) {
-            try {
-                Seeded.forSeed(seed, Trial::new, check);
-                return false;
-            } catch (AssertionError _) {
-                return true;
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"CRASHES", "CUT_OFF"})
-    void theListedSeedsStillFail(Mode mode) {
-        assertThat(mode.failing).allMatch(mode::fails);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    @Tag("soak")
-    void noOtherOfManySeedsFails(Mode mode) {
-        assertThat(IntStream.range(0, 500).filter(mode::fails))
-                .containsExactlyInAnyOrderElementsOf(mode.failing);
     }
 
     /// One run of a cluster beside the oracle.
@@ -181,6 +161,7 @@ class InvariantsTest {
         private final Workload workload;
         private final Instant end = start.plus(Workload.LENGTH);
         private Oracle oracle;
+        private OldTimestamps old;
 
         Trial(Draw draw) {
             random = draw.random();
@@ -193,7 +174,13 @@ class InvariantsTest {
             members.get(name).load("rules.yml", "groups: []");
         }
 
-        /// Makes each sender stall twice, for less than the tolerance.
+        Trial withOldTimestamps() {
+            old = new OldTimestamps(workload, random, start);
+            return this;
+        }
+
+        /// Makes each sender stall twice, for less than the tolerance. A stall of up to two
+        /// intervals of a series is jitter, so these are longer.
         void lag() {
             for (int sender = 0; sender < workload.scrapes().size(); sender++) {
                 var periods = new ArrayList<Incident>();
@@ -201,7 +188,7 @@ class InvariantsTest {
                     Instant from = start.plusSeconds(60L * minute + random.nextInt(300));
                     periods.add(
                             new Incident(
-                                    Labels.EMPTY, from, from.plusSeconds(random.nextInt(20, 240))));
+                                    Labels.EMPTY, from, from.plusSeconds(random.nextInt(65, 240))));
                 }
                 stalls.put(sender, periods);
             }
@@ -231,25 +218,60 @@ class InvariantsTest {
             run(() -> {});
         }
 
-        void run(Runnable fault) {
+        private void scheduleScrapes() {
             for (int sender = 0; sender < workload.scrapes().size(); sender++) {
+                sendUp(sender);
                 for (Workload.Scrape scrape : workload.scrapes().get(sender)) {
                     // As from Prometheus, the rest of a scrape follows five seconds later.
                     send(sender, scrape.at(), scrape.samples().subList(0, 2));
                     send(sender, scrape.at().plusSeconds(5), scrape.samples().subList(2, 5));
                 }
             }
+        }
+
+        void run(Runnable fault) {
+            if (old == null) {
+                scheduleScrapes();
+            } else {
+                old.requests.forEach((at, samples) ->
+                        cluster.loop.after(
+                                Duration.between(cluster.loop.now(), at),
+                                () -> cluster.push(samples)));
+            }
             cluster.loop.advance(WARM_UP);
             List<RuleGroupSpec> groups =
                     RuleFile.read("rules.yml", workload.rules(), _ -> {}, new Problems());
             oracle =
-                    new Oracle(groups, workload.samples(), cluster.loop.now(), end.plus(TOLERANCE));
+                    new Oracle(
+                            groups,
+                            old == null
+                                    ? new TreeMap<>(Map.of(Instant.MIN, workload.samples()))
+                                    : old.visible,
+                            cluster.loop.now(),
+                            end.plus(TOLERANCE));
             members.values().forEach(member -> member.load("rules.yml", workload.rules()));
             while (cluster.loop.now().isBefore(end.minus(TOLERANCE))) {
                 cluster.loop.advance(Duration.ofMillis(random.nextLong(40_000, 200_000)));
                 fault.run();
             }
             cluster.loop.advance(Duration.between(cluster.loop.now(), end.plus(SLACK)));
+        }
+
+        /// A sender has caught up when this series has, even if its others have ended meanwhile.
+        private void sendUp(int sender) {
+            Labels up = Labels.of(Labels.METRIC_NAME, "up", "site", "s" + sender);
+            for (Instant at = start; at.isBefore(end); at = at.plusSeconds(15)) {
+                Instant arrival = at;
+                for (Incident stall : stalls.getOrDefault(sender, List.of())) {
+                    if (at.isAfter(stall.start()) && at.isBefore(stall.end().plusSeconds(2))) {
+                        arrival = stall.end().plusSeconds(2);
+                    }
+                }
+                var sample = new Sample(up, at.toEpochMilli(), 1);
+                cluster.loop.after(
+                        Duration.between(cluster.loop.now(), arrival),
+                        () -> cluster.push(List.of(sample)));
+            }
         }
 
         /// A stalled sender's backlog arrives in random order within two seconds.
@@ -307,10 +329,27 @@ class InvariantsTest {
 
         void assertEveryIncidentIsPaged() {
             for (Incident incident : incidents()) {
+                if (isOvertaken(incident)) {
+                    continue;
+                }
                 assertThat(pagesOf(incident))
                         .as("%s", incident)
                         .anyMatch(page -> page.asSeen().overlaps(incident));
             }
+        }
+
+        /// Whether it went to the history only, because a later incident of its alert had paged.
+        private boolean isOvertaken(Incident incident) {
+            return cluster.overtaken.stream()
+                    .anyMatch(alert ->
+                            new Incident(alert.labels(), alert.startsAt(), alert.endsAt())
+                                            .overlaps(incident)
+                                    && pagesOf(incident).stream()
+                                            .anyMatch(page ->
+                                                    page.paged.isAfter(alert.endsAt())
+                                                            && page.paged.isBefore(
+                                                                    alert.updatedAt()
+                                                                            .plus(SLACK))));
         }
 
         private List<Page> pagesOf(Incident incident) {
@@ -352,7 +391,7 @@ class InvariantsTest {
 
         @Override
         public String toString() {
-            return workload.toString();
+            return workload + "stalls by sender: " + stalls;
         }
     }
 }

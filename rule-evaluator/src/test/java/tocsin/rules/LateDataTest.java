@@ -52,9 +52,10 @@ class LateDataTest {
         cluster.loop.advance(Duration.between(cluster.loop.now(), start.plusSeconds(second)));
     }
 
-    /// Each page's start and end, in seconds rounded down to the interval.
+    /// The start and end of each page of a rule, in seconds rounded down to the interval.
     private List<String> pages() {
         return cluster.pager.pages().stream()
+                .filter(page -> !page.labels.has("member"))
                 .map(page -> time(page.start) + "-" + time(page.end))
                 .toList();
     }
@@ -69,10 +70,29 @@ class LateDataTest {
         return member.groups().getFirst().rules().getLast();
     }
 
+    /// The second rule is the remedy.
+    @ParameterizedTest
+    @CsvSource({"0s, ''", "2m, 480-735"})
+    void aSenderThatAlwaysLagsGetsWhatPrometheusGives(String offset, String pages) {
+        cluster.scrape(LOAD, high(300, 600), second -> second + 90);
+        member.load(
+                "rules.yml",
+                "groups: [{name: g, query_offset: "
+                        + offset
+                        + ", rules: [{alert: High, expr: 'max_over_time(load[30s]) == 1', for:"
+                        + " 1m}]}]");
+        passUntil(900);
+        assertThat(String.join(" ", pages())).isEqualTo(pages);
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {30, 90, 240})
-    void aConstantLagResolvesNothing(int lag) {
-        cluster.scrape(REQUESTS, second -> second, second -> second < 200 ? second : second + lag);
+    void aLagResolvesNothingWithinTheTolerance(int lag) {
+        cluster.scrape(
+                REQUESTS,
+                second -> second,
+                second -> second < 200 ? second : Math.max(second, Math.min(second + lag, 480)));
         load(
                 "{record: 'host:rate', expr: 'rate(requests[1m])'}, {alert: Busy, expr:"
                         + " 'sum(host:rate) > 0.9'}");
@@ -81,11 +101,80 @@ class LateDataTest {
     }
 
     @Test
-    void aSenderThatAlwaysLagsStillPagesAndResolves() {
-        cluster.scrape(LOAD, high(300, 600), second -> second + 90);
-        load("{alert: High, expr: 'max_over_time(load[30s]) == 1', for: 1m}");
-        passUntil(900);
-        assertThat(pages()).containsExactly("360-615");
+    void aGroupThatIsRenamedByCreatingTheNewOneFirstKeepsItsTimers() {
+        cluster.scrape(LOAD, _ -> 1, PUNCTUAL);
+        String group =
+                "{name: %s, rules: [{alert: High, expr: load == 1, for: 5m}, {alert: Later, expr:"
+                        + " load == 1, for: 1h}]}";
+        member.load("rules.yml", "groups: [" + group.formatted("old") + "]");
+        passUntil(400);
+        Map<Labels, AlertState> before = member.alerts();
+        member.load(
+                "rules.yml",
+                "groups: [" + group.formatted("old") + ", " + group.formatted("new") + "]");
+        passUntil(440);
+        member.load("rules.yml", "groups: [" + group.formatted("new") + "]");
+        passUntil(1000);
+        assertThat(member.alerts()).hasSize(2).isEqualTo(before);
+        assertThat(pages()).containsExactly("300-");
+    }
+
+    @Test
+    void backlogsThatKeepComingWithholdNoIncident() {
+        cluster.pace = () -> Duration.ofMillis(50);
+        cluster.scrape(LOAD, high(150, 210), stall(120, 330));
+        for (int host = 0; host < 60; host++) {
+            cluster.scrape(LOAD.with("host", "h" + host), _ -> 0, stall(240, 331 + host));
+        }
+        load("{alert: High, expr: load == 1}");
+        passUntil(360);
+        assertThat(pages()).containsExactly("150-210");
+    }
+
+    @Test
+    void aNewPodHoldsNoAlert() {
+        cluster.scrape(LOAD, high(0, 300), PUNCTUAL);
+        load("{alert: High, expr: sum(load) > 0}");
+        passUntil(300);
+        cluster.push(
+                List.of(
+                        new Sample(
+                                LOAD.with("host", "new"),
+                                start.plusSeconds(295).toEpochMilli(),
+                                0)));
+        passUntil(316);
+        assertThat(pages()).containsExactly("0-300");
+    }
+
+    @Test
+    void blipsDoNotRenewAHold() {
+        cluster.scrape(LOAD, second -> second < 300 || second % 60 == 30 ? 1 : 0, PUNCTUAL);
+        cluster.scrape(LOAD.with("host", "old"), _ -> 0, second -> second + 180);
+        load("{alert: High, expr: sum(load) > 0, for: 30s}");
+        passUntil(1000);
+        assertThat(pages()).containsExactly("30-300");
+        assertThat(time(cluster.pager.pages().getFirst().resolved)).isEqualTo("600");
+    }
+
+    @Test
+    void aBacklogRewindsOnlyTheRulesThatSelectItsSeries() {
+        cluster.scrape(LOAD, _ -> 0, PUNCTUAL);
+        cluster.scrape(LOAD.with("host", "b"), _ -> 1, stall(120, 330));
+        load("{alert: High, expr: 'load{host=\"a\"} == 1'}");
+        passUntil(400);
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+    }
+
+    @Test
+    void aSeriesThatBeganAndEndedInsideABacklogIsEvaluated() {
+        cluster.scrape(REQUESTS, _ -> 1, stall(120, 330));
+        load(
+                "{alert: High, expr: 'last_over_time(load[30s]) == 1'}, {alert: Idle, expr:"
+                        + " requests == 0}");
+        passUntil(330);
+        cluster.push(List.of(new Sample(LOAD, start.plusSeconds(150).toEpochMilli(), 1)));
+        passUntil(340);
+        assertThat(pages()).containsExactly("150-180");
     }
 
     @Test
@@ -104,10 +193,10 @@ class LateDataTest {
     @Test
     void aSmallBacklogDoesNotWaitForThePauseAfterALargeOne() {
         cluster.scrape(REQUESTS, _ -> 1, stall(120, 330));
-        cluster.scrape(LOAD, high(315, 330), stall(315, 335));
+        cluster.scrape(LOAD, high(285, 300), stall(270, 335));
         load("{alert: High, expr: load == 1}, {alert: Idle, expr: requests == 0}");
         passUntil(342);
-        assertThat(pages()).containsExactly("315-330");
+        assertThat(pages()).containsExactly("285-300");
     }
 
     @Test
@@ -125,24 +214,37 @@ class LateDataTest {
     }
 
     @Test
-    void aLagResetsNoTimerAndIsShown() {
+    void aRewindRestoresATimerThatALagHasReset() {
         cluster.scrape(REQUESTS, second -> second, stall(120, 330));
         load("{alert: Busy, expr: 'rate(requests[1m]) > 0.9', for: 4m}");
         passUntil(100);
         Map<Labels, AlertState> pending = member.alerts();
         passUntil(329);
-        assertThat(member.alerts()).isNotEmpty().isEqualTo(pending);
-        assertThat(pages()).as("a held alert does not fire").isEmpty();
+        assertThat(pending).isNotEmpty();
+        assertThat(pages()).isEmpty();
+        passUntil(335);
+        assertThat(pages()).containsExactly("300-");
+        assertThat(member.alerts().values())
+                .extracting(AlertState::activeAt)
+                .containsExactly(pending.values().iterator().next().activeAt());
+        assertThat(rule().lateAlerts())
+                .extracting(LateAlert::effect)
+                .containsExactly(LateAlert.Effect.FROM_BACKLOG);
+    }
+
+    @Test
+    void aHoldIsShown() {
+        cluster.scrape(REQUESTS, second -> second, stall(120, 330));
+        load("{alert: Busy, expr: 'rate(requests[1m]) > 0.9'}");
+        passUntil(329);
         assertThat(rule().lateAlerts())
                 .extracting(LateAlert::effect)
                 .containsExactly(LateAlert.Effect.HELD);
         assertThat(rule().lateData().orElseThrow().lag().toSeconds()).isBetween(210L, 225L);
         assertThat(member.metric("tocsin_rule_group_late_series")).isOne();
         passUntil(335);
-        assertThat(pages()).containsExactly("300-");
-        assertThat(rule().lateAlerts())
-                .extracting(LateAlert::effect)
-                .containsExactly(LateAlert.Effect.FROM_BACKLOG);
+        assertThat(pages()).containsExactly("60-");
+        assertThat(rule().lateAlerts()).isEmpty();
         assertThat(member.metric("tocsin_rule_group_late_series")).isZero();
     }
 
@@ -174,11 +276,11 @@ class LateDataTest {
                 .isEqualTo(String.valueOf(135 + tolerance));
     }
 
-    /// The alert is held from 165 s, and its next resend would be at 225 s.
+    /// Its next resend would be after 194 s.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aHeldAlertThatGoesOnIsSentAtOnce(boolean backlog) {
-        cluster.scrape(LOAD, high(0, NEVER), backlog ? stall(165, 192) : outage(165, 180));
+        cluster.scrape(LOAD, high(0, NEVER), backlog ? stall(135, 192) : outage(165, 180));
         load("{alert: High, expr: 'last_over_time(load[15s]) == 1'}");
         passUntil(179);
         assertThat(rule().lateAlerts()).isNotEmpty();
@@ -226,12 +328,17 @@ class LateDataTest {
     void theIncidentsOfABacklogAreSentInOrderWithTheirTimes() {
         cluster.scrape(
                 LOAD,
-                second -> second < 150 || (second >= 210 && second < 270) || second >= 330 ? 1 : 0,
+                second ->
+                        (second >= 135 && second < 165)
+                                        || (second >= 210 && second < 270)
+                                        || second >= 330
+                                ? 1
+                                : 0,
                 stall(120, 390));
         load("{alert: High, expr: load == 1, for: 15s}");
         passUntil(500);
-        assertThat(pages()).containsExactly("15-150", "225-270", "345-");
-        assertThat(member.metric("tocsin_rule_missed_incidents")).isOne();
+        assertThat(pages()).containsExactly("150-165", "225-270", "345-");
+        assertThat(member.metric("tocsin_rule_missed_incidents")).isEqualTo(2);
     }
 
     @Test
@@ -267,7 +374,7 @@ class LateDataTest {
     void aBacklogInManyRequestsCausesOneRewind() {
         load("{alert: High, expr: load == 1}");
         passUntil(600);
-        for (int second = 0; second < 600; second += 3) {
+        for (int second = 0; second < 640; second += 3) {
             cluster.push(
                     List.of(
                             new Sample(
@@ -376,7 +483,8 @@ class LateDataTest {
                 .extracting(
                         alert -> time(alert.startsAt()) + " " + alert.isResolved(alert.updatedAt()))
                 .containsOnly("150 false", "150 true")
-                .startsWith("150 false", "150 true");
+                .startsWith("150 false")
+                .endsWith("150 true");
     }
 
     @Test
@@ -457,17 +565,27 @@ class LateDataTest {
     @ValueSource(
             strings = {
                 "{alert: High, expr: load == 1}",
-                "{alert: High, expr: max(load) == 1}",
                 "{alert: High, expr: '{__name__=~\"lo.+\"} == 1'}",
                 "{record: 'host:load', expr: load}, {alert: High, expr: 'host:load == 1'}"
             })
-    void aNewIncidentDoesNotOvertakeThoseInItsSendersBacklog(String rules) {
+    void aBacklogThatIsStillArrivingDelaysNoOtherRewind(String rules) {
         cluster.scrape(LOAD, LateDataTest::twoIncidents, stall(120, 401));
         load(rules);
         passUntil(400);
         deliverAnotherSendersBacklog();
         cluster.pass(3);
         assertThat(pages()).containsExactly("150-210", "405-");
+    }
+
+    @Test
+    void anIncidentThatEndsOnAnotherSendersLagIsPagedAndStaysOpen() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 401));
+        cluster.scrape(LOAD.with("host", "b"), _ -> 0, stall(120, 480));
+        load("{alert: High, expr: max(load) == 1}");
+        passUntil(479);
+        assertThat(pages()).containsExactly("150-");
+        passUntil(490);
+        assertThat(pages()).containsExactly("150-210");
     }
 
     @Test
@@ -516,7 +634,7 @@ class LateDataTest {
         return (second >= 150 && second < 210) || second >= 405 ? 1 : 0;
     }
 
-    /// It is cut off while the alert waits for the rewind, which would be slow.
+    /// It is cut off before the rewind, which would be slow.
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c"})
     void aMemberThatIsCutOffAfterABacklogBringsBackNoIncident(String name) {
@@ -528,10 +646,10 @@ class LateDataTest {
         deliverAnotherSendersBacklog();
         cluster.pace = () -> Duration.ofSeconds(2);
         passUntil(520);
-        assertThat(members.get(name).sentHere).isEmpty();
         passUntil(600);
         assertThat(members.get(name).sentHere)
                 .as("after a heal, the newest version of an alert wins")
+                .filteredOn(alert -> alert.name().equals("High"))
                 .extracting(alert -> time(alert.updatedAt()))
                 .containsOnly("405");
     }
@@ -607,22 +725,36 @@ class LateDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c"})
-    void anAbsenceThatOnlyACutOffMemberSawIsResolvedAfterTheHeal(String name) {
-        cluster.scrape(LOAD, _ -> 1, outage(60, 150));
+    void aMemberThatIsCutOffSaysSoInsteadOfPagingOnAbsence(String name) {
+        cluster.scrape(LOAD, _ -> 1, PUNCTUAL);
         passUntil(15);
         load("{alert: Silent, expr: 'absent_over_time(load[30s])'}");
-        List.of("b", "c").forEach(other -> cluster.start(other).load("rules.yml", file));
+        startPeers();
         passUntil(190);
         cluster.cutOff(name);
-        passUntil(400);
-        assertThat(cluster.sent)
-                .anyMatch(alert -> alert.startsAt().isAfter(start.plusSeconds(190)));
+        passUntil(500);
         cluster.heal(name);
-        passUntil(440);
-        assertThat(cluster.sent)
-                .anyMatch(alert ->
-                        alert.startsAt().isAfter(start.plusSeconds(190))
-                                && alert.isResolved(alert.updatedAt()));
+        passUntil(560);
+        assertThat(cluster.pager.pages())
+                .singleElement()
+                .satisfies(page -> {
+                    assertThat(page.labels.toMap())
+                            .containsEntry("alertname", "TocsinMemberCutOff")
+                            .containsEntry("member", name);
+                    assertThat(page.resolved)
+                            .isBetween(start.plusSeconds(500), start.plusSeconds(540));
+                });
+    }
+
+    @Test
+    void aRuleWithoutSelectorsNeedsNeitherAMajorityNorASender() {
+        List.of("b", "c").forEach(name -> cluster.start(name).kill());
+        load("{alert: Watchdog, expr: vector(1)}");
+        passUntil(300);
+
+        assertThat(cluster.pager.pages())
+                .extracting(page -> page.labels.get("alertname"))
+                .containsExactly("Watchdog");
     }
 
     @Test
@@ -634,7 +766,8 @@ class LateDataTest {
         assertThat(pages()).containsExactly("0-");
         assertThat(cluster.sent)
                 .hasSizeBetween(10, 16)
-                .allMatch(alert -> alert.updatedAt().equals(alert.startsAt()));
+                .extracting(alert -> time(alert.updatedAt()))
+                .containsOnly(time(cluster.sent.getFirst().updatedAt()));
     }
 
     @Test
@@ -683,8 +816,8 @@ class LateDataTest {
         load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
         passUntil(3700);
         assertThat(pages()).containsExactly("0-");
-        passUntil(3800);
-        assertThat(pages()).containsExactly("0-135");
+        passUntil(4100);
+        assertThat(pages()).singleElement().asString().matches("0-(39|40)..");
     }
 
     @Test

@@ -51,7 +51,18 @@ public final class Oracle {
     }
 
     public Oracle(List<RuleGroupSpec> groups, List<Sample> samples, Instant from, Instant to) {
-        store.push(samples);
+        this(groups, new TreeMap<>(Map.of(Instant.MIN, samples)), from, to);
+    }
+
+    /// The fold over the samples that had arrived.
+    ///
+    /// @param visible the samples by the earliest evaluation time that sees them
+    public Oracle(
+            List<RuleGroupSpec> groups,
+            NavigableMap<Instant, List<Sample>> visible,
+            Instant from,
+            Instant to) {
+        var waiting = new TreeMap<>(visible);
         var evaluations = new TreeMap<Instant, List<Fold>>();
         var folds = new ArrayList<Fold>();
         for (RuleGroupSpec group : groups) {
@@ -64,8 +75,11 @@ public final class Oracle {
                 evaluations.put(at, rules);
             }
         }
-        evaluations.forEach(
-                (at, rules) -> rules.forEach(rule -> rule.step(at.truncatedTo(ChronoUnit.MILLIS))));
+        evaluations.forEach((at, rules) -> {
+            waiting.headMap(at, true).values().forEach(store::push);
+            waiting.headMap(at, true).clear();
+            rules.forEach(rule -> rule.step(at.truncatedTo(ChronoUnit.MILLIS)));
+        });
         folds.forEach(
                 fold -> fold.states.forEach((labels, state) -> ended(labels, state, Instant.MAX)));
     }

@@ -94,7 +94,23 @@ class OwnershipTest {
         cluster.pass(20);
         assertThat(cluster.sent)
                 .filteredOn(alert -> alert.labels().get("alertname").equals("New"))
-                .hasSize(GROUPS);
+                .extracting(alert -> alert.labels().get("g"))
+                .containsOnly(
+                        IntStream.range(0, GROUPS)
+                                .mapToObj(String::valueOf)
+                                .toArray(String[]::new));
+    }
+
+    @Test
+    void everyMemberShowsHowLongTheOwnerTook() {
+        cluster.pace = () -> Duration.ofMillis(7);
+        run();
+        cluster.pass(30);
+        for (Member member : List.of(a, b, c)) {
+            assertThat(member.groups())
+                    .extracting(RuleGroupView::lastDuration)
+                    .allMatch(took -> took.toMillis() >= 14);
+        }
     }
 
     @Test

@@ -28,6 +28,7 @@ final class Pager implements AlertSink {
         Instant start;
         Instant end = Instant.MAX;
         Instant resolved = Instant.MAX;
+        boolean expired;
         private Instant validUntil = Instant.MAX;
 
         private Page(Alert alert, Instant paged) {
@@ -86,6 +87,7 @@ final class Pager implements AlertSink {
     private void expire() {
         for (Page page : List.copyOf(open.values())) {
             if (page.validUntil.isBefore(loop.now())) {
+                page.expired = true;
                 page.end = page.validUntil;
                 page.resolved = page.validUntil;
                 open.remove(page.labels);

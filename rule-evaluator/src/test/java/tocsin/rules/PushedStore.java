@@ -10,6 +10,7 @@ import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink.Sample;
 
+import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,12 @@ final class PushedStore implements SeriesSource {
                 .filter(this::isLate)
                 .forEach(sample ->
                         listener.lateFromSender(sample.labels(), sample.timestampMillis()));
+        if (listener.wantsPunctual()) {
+            samples.stream()
+                    .filter(sample -> !isLate(sample))
+                    .forEach(sample ->
+                            listener.punctualFromSender(sample.labels(), sample.timestampMillis()));
+        }
         if (listener.equals(ArrivalListener.NONE)) {
             samples.forEach(sample ->
                     oldestUnwatched = Math.min(oldestUnwatched, sample.timestampMillis()));

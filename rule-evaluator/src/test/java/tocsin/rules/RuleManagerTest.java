@@ -239,9 +239,10 @@ class RuleManagerTest {
         pass(300);
         world.run(DOWN);
         pass(35);
+        // It fired in the last evaluation before the crash, so it is sent whole, and its end again.
         assertThat(sent())
-                .singleElement()
-                .satisfies(alert -> assertThat(alert.isResolved(world.loop.now())).isTrue());
+                .extracting(alert -> alert.isResolved(alert.updatedAt()))
+                .containsExactly(false, true, true);
     }
 
     @Test

@@ -42,6 +42,7 @@ final class TestCluster {
     final SimLoop loop = new SimLoop();
     final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
     final List<Alert> sent = new ArrayList<>();
+    final List<Alert> overtaken = new ArrayList<>();
     final Pager pager = new Pager(loop);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
 
@@ -54,7 +55,7 @@ final class TestCluster {
     private final Map<String, PushedStore> stores = new TreeMap<>();
     private final Map<String, List<Runnable>> undelivered = new TreeMap<>();
 
-    final class Member implements GroupOwnership, SampleSink {
+    final class Member implements GroupOwnership, SampleSink, AlertSink {
         final PrometheusRegistry registry = new PrometheusRegistry();
         final List<Sample> written = new ArrayList<>();
         final List<Alert> sentHere = new ArrayList<>();
@@ -83,11 +84,7 @@ final class TestCluster {
                                             network.start(name),
                                             new EmbeddedStoreExpressions(engine, () -> tolerance),
                                             this,
-                                            alerts -> {
-                                                sent.addAll(alerts);
-                                                sentHere.addAll(alerts);
-                                                pager.accept(alerts);
-                                            },
+                                            this,
                                             (text, _) -> text,
                                             this,
                                             new RuleMetrics(registry)),
@@ -100,6 +97,30 @@ final class TestCluster {
                                             operation),
                                     () -> coverage));
             loop.advance(Duration.ofMillis(20));
+        }
+
+        @Override
+        public void accept(List<Alert> alerts) {
+            sent.addAll(alerts);
+            sentHere.addAll(alerts);
+            pager.accept(alerts);
+        }
+
+        /// As in the pipeline, the firing version is valid from now, however old the evaluation is.
+        @Override
+        public void acceptMissed(List<Alert> incidents) {
+            for (Alert incident : incidents) {
+                accept(
+                        List.of(
+                                incident.endingAt(loop.now().plusSeconds(60))
+                                        .heardAt(incident.updatedAt().minusMillis(1))));
+                accept(List.of(incident));
+            }
+        }
+
+        @Override
+        public void acceptOvertaken(List<Alert> incidents) {
+            overtaken.addAll(incidents);
         }
 
         @Override

@@ -46,6 +46,7 @@ final class World implements Expressions, SampleSink, Replication {
     boolean owner = true;
     boolean shared;
     boolean slow;
+    boolean storageIsDown;
     Duration pace = Duration.ofSeconds(45);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
     final Map<String, Long> read = new HashMap<>();
@@ -204,7 +205,7 @@ final class World implements Expressions, SampleSink, Replication {
 
             @Override
             public List<Sample> evaluate(long atMillis) throws EvaluationException {
-                String failure = failures.get(text);
+                String failure = storageIsDown ? "503" : failures.get(text);
                 if (failure != null) {
                     throw new EvaluationException(failure);
                 }

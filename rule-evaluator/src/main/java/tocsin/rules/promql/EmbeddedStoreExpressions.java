@@ -15,6 +15,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.ScopedExpressions;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
     /// Creates expressions that an engine evaluates.
     ///
-    /// @param tolerance how long an alert keeps its state while its series are overdue
+    /// @param tolerance how long a resolution waits while the alert's series are overdue
     public EmbeddedStoreExpressions(Engine engine, Supplier<Duration> tolerance) {
         this(engine, new PromqlExpressions(engine), tolerance);
     }
@@ -57,7 +58,8 @@ public final class EmbeddedStoreExpressions implements Expressions {
                         new ScopedExpressions(
                                 this,
                                 scope,
-                                new EmbeddedStoreExpressions(engine.forRulesOf(scope), tolerance)))
+                                new EmbeddedStoreExpressions(
+                                        SourceGroups.engineOf(group, engine), tolerance)))
                 .orElse(this);
     }
 
@@ -161,9 +163,10 @@ public final class EmbeddedStoreExpressions implements Expressions {
             try (SeriesSource.Selector selector = engine.source().prepare(read.matchers())) {
                 for (Series series : selector.select(from, end).series()) {
                     samples.clear();
-                    series.read(from, end, samples);
-                    if (samples.size() > 0) {
-                        long lag = SeriesLag.of(samples, end - horizon, windowStart, end);
+                    // The older samples give the interval of a series that is leaving the lookback.
+                    series.read(from - horizon, end, samples);
+                    if (samples.size() > 0 && samples.timestamp(samples.size() - 1) > from) {
+                        long lag = SeriesLag.of(samples, windowStart, end);
                         found.add(new InputSeries(series.labels(), lag));
                     }
                 }

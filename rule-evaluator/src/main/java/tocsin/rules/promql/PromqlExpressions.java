@@ -18,6 +18,7 @@ import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.internal.group.ScopedExpressions;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,9 @@ public final class PromqlExpressions implements Expressions {
         return group.scope()
                 .<Expressions>map(scope ->
                         new ScopedExpressions(
-                                this, scope, new PromqlExpressions(engine.forRulesOf(scope))))
+                                this,
+                                scope,
+                                new PromqlExpressions(SourceGroups.engineOf(group, engine))))
                 .orElse(this);
     }
 

@@ -10,14 +10,16 @@ final class SeriesLag {
     private SeriesLag() {}
 
     /// The length of a gap at the end of a series, or of one that ended after `windowStart`. It is
-    /// 0 if there is none; a stale marker shows that no sample is missing.
+    /// 0 if there is none; a stale marker shows that no sample is missing, and one sample gives no
+    /// interval.
     ///
     /// @param samples at least one, and none after `at`
-    /// @param recent only later samples give the usual interval. So a rewind judges the same
-    ///   samples as the first evaluation did, however many older ones it has read
-    static long of(SampleBuffer samples, long recent, long windowStart, long at) {
+    static long of(SampleBuffer samples, long windowStart, long at) {
         int last = samples.size() - 1;
-        long interval = interval(samples, recent);
+        if (last == 0) {
+            return 0;
+        }
+        long interval = interval(samples);
         long age = at - samples.timestamp(last);
         // Beyond 110% of the interval, `rate()` stops extrapolating to the end of its range.
         if (!StaleMarker.is(samples.value(last)) && age > interval + interval / 10) {
@@ -32,14 +34,13 @@ final class SeriesLag {
         return 0;
     }
 
-    /// The lower median of the times between the samples after `recent`; 0 for fewer than two.
-    private static long interval(SampleBuffer samples, long recent) {
+    /// The lower median of the times between the samples.
+    private static long interval(SampleBuffer samples) {
         long[] gaps =
                 IntStream.range(1, samples.size())
-                        .filter(i -> samples.timestamp(i - 1) > recent)
                         .mapToLong(i -> samples.timestamp(i) - samples.timestamp(i - 1))
                         .sorted()
                         .toArray();
-        return gaps.length == 0 ? 0 : gaps[(gaps.length - 1) / 2];
+        return gaps[(gaps.length - 1) / 2];
     }
 }

@@ -73,6 +73,19 @@ public final class RuleReplay {
             Function<RuleGroupSpec, SeriesSource> historyOf,
             Instant end,
             AlertSink alerts) {
+        this(loop, parts, historyOf, parts.groups(), end, alerts);
+    }
+
+    /// Starts a replay with only some of its groups.
+    ///
+    /// @param first those of `parts` that run until [#use] is called
+    public RuleReplay(
+            VirtualLoop loop,
+            Parts parts,
+            Function<RuleGroupSpec, SeriesSource> historyOf,
+            List<RuleGroupSpec> first,
+            Instant end,
+            AlertSink alerts) {
         this.loop = loop;
         this.storages = new ReplayedStorages(parts, historyOf, end.toEpochMilli());
         MemoryBudget memory = parts.limits().evaluations().budget();
@@ -96,7 +109,12 @@ public final class RuleReplay {
         loop.settle();
         this.rules = opened.join();
         this.reach = reach(parts);
-        var updated = rules.update(parts.groups());
+        use(first);
+    }
+
+    /// Chooses which of the groups run from now on, as a reload does.
+    public void use(List<RuleGroupSpec> groups) {
+        var updated = rules.update(groups);
         loop.settle();
         updated.join();
     }

@@ -14,6 +14,7 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.rules.replay.internal.QuerySource;
 import tocsin.rules.replay.internal.RemoteSource;
@@ -66,9 +67,13 @@ public final class WindowedExpressions implements Expressions {
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
         return group.scope()
-                .<Expressions>map(scope ->
+                .<Expressions>map(_ ->
                         new WindowedExpressions(
-                                engine.forRulesOf(scope), history, written, endMillis, windows))
+                                SourceGroups.engineOf(group, engine),
+                                history,
+                                written,
+                                endMillis,
+                                windows))
                 .orElse(this);
     }
 

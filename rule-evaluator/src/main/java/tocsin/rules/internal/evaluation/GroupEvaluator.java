@@ -112,6 +112,13 @@ public final class GroupEvaluator {
                         group.readsPushedSamples());
     }
 
+    /// Publishes the errors of an evaluation that will be repeated.
+    public void publishHealth(long epoch) {
+        context.progress()
+                .of(group.key())
+                .ifPresent(last -> checkpoint(last.slot(), epoch, last.ticks()));
+    }
+
     /// Publishes the alert state that a rewind has left for the last evaluation.
     public void checkpointAgain(Instant time, long epoch) {
         context.metrics().groupResults(group.key(), group.rules());

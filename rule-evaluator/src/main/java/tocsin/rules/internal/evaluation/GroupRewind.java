@@ -62,6 +62,11 @@ public final class GroupRewind {
                         .collect(Collectors.groupingBy(Rule::output, Collectors.counting()));
     }
 
+    /// Call it on the loop before a step that may be the last.
+    public void nearEnd(Instant slot) {
+        rules.forEach(rule -> rule.nearEnd(slot));
+    }
+
     /// Evaluates the rules in their order, each on the corrected results of those before. Blocks.
     public void step(Instant slot) {
         var results = new HashMap<SeriesName, List<List<Sample>>>();

@@ -18,6 +18,8 @@ import tocsin.rules.internal.replicated.AlertTimelineSchema;
 import tocsin.rules.internal.replicated.AlertTimelines;
 import tocsin.rules.internal.replicated.GroupCheckpointSchema;
 import tocsin.rules.internal.replicated.GroupProgress;
+import tocsin.rules.internal.replicated.Ledger;
+import tocsin.rules.internal.replicated.LedgerSchema;
 import tocsin.rules.internal.replicated.RuleStates;
 import tocsin.rules.internal.replicated.RulesVersionSchema;
 import tocsin.rules.internal.state.AlertBatch;
@@ -62,6 +64,9 @@ public record RuleContext(
         var timelineMap = replication.open(new AlertTimelineSchema(), loop);
         memory.track(stateMap);
         memory.trackTimelines(timelineMap);
+        var ledgerMap = replication.open(new LedgerSchema(), loop);
+        memory.trackLedger(ledgerMap);
+        var ledger = new Ledger(ledgerMap);
         var states = new RuleStates(stateMap, loop);
         var timelines = new AlertTimelines(timelineMap, loop::now);
         var config = new CurrentSettings(settings);
@@ -75,8 +80,8 @@ public record RuleContext(
                 around.samples(),
                 around.alerts(),
                 around.templates(),
-                new AlertingRules(states, timelines, memory, config::settings, RuleTiming.DEFAULT),
-                new StoredAlerts(states, timelines),
+                new AlertingRules(states, timelines, ledger, memory, config::settings),
+                new StoredAlerts(states, timelines, ledger),
                 new GroupProgress(
                         replication.open(new RuleGroupSchema(), loop),
                         replication.open(new GroupCheckpointSchema(), loop),
@@ -106,7 +111,7 @@ public record RuleContext(
 
     /// Keeps a rule's firing alerts from expiring while it has no new result.
     public void resendFiring(RuleGroup group, Rule rule, Tick tick) {
-        send(List.of(alerting.firingToResend(group, rule, tick)));
+        send(List.of(alerting.keepAlive(group, rule, tick, true)));
     }
 
     public void send(List<AlertBatch> batches) {

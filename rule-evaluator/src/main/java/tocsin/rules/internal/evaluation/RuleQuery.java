@@ -19,8 +19,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
-/// for overdue series if an alert has left the result or is about to fire. Created on the rules
-/// loop.
+/// for overdue series if an alert has left the result. Created on the rules loop.
 final class RuleQuery {
     /// A rule that reuses another rule's subexpression checks for input every this many
     /// evaluations.
@@ -32,9 +31,8 @@ final class RuleQuery {
     private final RuleContext context;
     private final MemoryLease memory;
     private final long sampleMillis;
-    private final Map<Labels, Long> active;
+    private final Map<Labels, Long> open;
     private final List<RuleIndex.Source> sources;
-    private final OverdueInputs.Firing firing;
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -66,14 +64,8 @@ final class RuleQuery {
         this.memory = memory;
         this.sampleMillis = group.sampleMillis(tick.slot());
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
-        this.active = holds ? context.stored().activeSince(group, rule, tick.slot()) : Map.of();
+        this.open = holds ? context.stored().openSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
-        this.firing =
-                holds && rule.spec() instanceof RuleSpec.Alerting spec
-                        ? new OverdueInputs.Firing(
-                                context.stored().aboutToFire(rule, spec.holdFor(), tick.slot()),
-                                late.lagged(rule))
-                        : OverdueInputs.Firing.NONE;
     }
 
     Outcome run() throws EvaluationException {
@@ -103,7 +95,7 @@ final class RuleQuery {
                 yield new Outcome.Evaluated(
                         List.of(),
                         alerts,
-                        OverdueInputs.find(alerting, sources, active, alerts, firing, sampleMillis),
+                        OverdueInputs.find(alerting, sources, open, alerts, sampleMillis),
                         samplesRead(result));
             }
         };

@@ -17,7 +17,9 @@ import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,14 +33,18 @@ final class RuleRewind {
     private final PushedExpression expression;
     private final RuleContext context;
     private final Instant first;
-    private final Instant began;
+    private final LateSamples late;
     private final Optional<Refold> refold;
     private final List<RuleIndex.Source> sources;
     private final Optional<Predicate<Labels>> unwritten;
     private final MemoryLease foldMemory;
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
+    private Optional<Map<Labels, Long>> open = Optional.empty();
     private boolean failed;
+
+    /// The alerts whose last incident ended while samples were missing.
+    private final Map<Labels, Long> endedOnOverdue = new HashMap<>();
 
     RuleRewind(RuleIndex.Entry entry, Instant first, RuleContext context, LateSamples late) {
         this.group = entry.group();
@@ -46,7 +52,7 @@ final class RuleRewind {
         this.expression = entry.expression();
         this.context = context;
         this.first = first;
-        this.began = context.loop().now();
+        this.late = late;
         this.refold =
                 rule.spec() instanceof RuleSpec.Alerting spec
                         ? Optional.of(context.alerting().refold(group, rule, spec, first))
@@ -71,6 +77,11 @@ final class RuleRewind {
     /// Whether it takes part in the step at this time.
     boolean runsAt(Instant slot) {
         return !slot.isBefore(first);
+    }
+
+    /// Call it on the loop before a step that may be the last, which then looks for overdue series.
+    void nearEnd(Instant slot) {
+        open = Optional.of(context.stored().openSince(group, rule, slot));
     }
 
     /// Evaluates the rule again, and returns what it writes for that time. Blocks.
@@ -105,15 +116,19 @@ final class RuleRewind {
                         slot.toEpochMilli(),
                         context.templates().templatesOf(group.spec()));
         context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
-        inputs =
-                OverdueInputs.find(
-                        spec,
-                        sources,
-                        fold.active(slot),
-                        alerts,
-                        OverdueInputs.Firing.NONE,
-                        group.sampleMillis(slot));
-        return fold.step(slot, alerts, inputs, expression.tolerance());
+        List<Sample> samples = fold.step(slot, alerts);
+        long at = group.sampleMillis(slot);
+        Map<Labels, Long> resolved = fold.justResolved();
+        resolved.keySet().forEach(endedOnOverdue::remove);
+        for (Labels alert : OverdueInputs.find(spec, sources, resolved, List.of(), at).alerts()) {
+            endedOnOverdue.put(alert, resolved.getOrDefault(alert, at));
+        }
+        if (open.isPresent()) {
+            var unsure = new HashMap<>(open.get());
+            unsure.putAll(endedOnOverdue);
+            inputs = OverdueInputs.find(spec, sources, unsure, List.of(), at);
+        }
+        return samples;
     }
 
     /// Makes the rule continue from the rewind, and adds what its receivers have missed. A rule
@@ -125,13 +140,11 @@ final class RuleRewind {
             return;
         }
         if (refold.isPresent()) {
-            toSend.add(context.alerting().reconcile(group, rule, refold.get()));
-            rule.state()
-                    .lateData(inputs.summary().filter(_ -> expression.tolerance().isPositive()));
+            toSend.add(context.alerting().replace(group, rule, refold.get(), late, inputs));
+            rule.state().lateData(inputs.summary().filter(_ -> context.stored().holds(rule)));
             refold.get().lastFired().ifPresent(rule.state()::fired);
         }
         rule.state().wrote(series.get());
-        rule.state().lastRewindBegan(began);
     }
 
     void close() {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -78,13 +79,36 @@ final class RuleRun {
     }
 
     void start() {
+        Optional<Instant> cutOff = late.cutOffSince();
+        if (cutOff.isPresent() && rule.alertsOnPushedSamples()) {
+            skipWhileCutOff(cutOff.get());
+            return;
+        }
         if (rule.state().isFresh() && !rule.formerKey().equals(rule.key())) {
             context.stored().adopt(rule);
         }
         if (rule.state().hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
-            rule.state().inherit(context.stored().series(group, rule, tick));
+            rule.state().inherit(context.stored().series(rule, tick));
         }
         context.teamQueries().submit(group.spec(), this::query);
+    }
+
+    /// Its samples would show every target as absent. A rewind follows when it is reached again.
+    private void skipWhileCutOff(Instant since) {
+        if (!tick.quiet()
+                && permitted.getAsBoolean()
+                && started.isBefore(since.plus(context.timing().isolationHold()))) {
+            context.send(List.of(context.alerting().keepAlive(group, rule, tick, false)));
+        }
+        rule.state().forgetSeries();
+        rule.state()
+                .history()
+                .add(
+                        EvaluationHistory.Evaluation.skipped(
+                                tick.slot(),
+                                started,
+                                "this member reaches neither a majority nor a sender"));
+        context.loop().surely(done);
     }
 
     private void query(Runnable finished) {
@@ -161,7 +185,7 @@ final class RuleRun {
                         late);
         AlertingRules.Outcome outcome = context.alerting().apply(evaluation, result.alerts());
         context.send(List.of(outcome.toSend()));
-        rule.state().lateData(result.inputs().summary().filter(_ -> outcome.holds()));
+        rule.state().lateData(result.inputs().summary().filter(_ -> context.stored().holds(rule)));
         if (outcome.fires()) {
             rule.state().fired(tick.slot());
         }

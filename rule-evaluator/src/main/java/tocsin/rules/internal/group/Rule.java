@@ -195,4 +195,11 @@ public final class Rule {
         }
         return graphPath;
     }
+
+    /// Whether it is an alerting rule whose result would be wrong without the senders' samples.
+    public boolean alertsOnPushedSamples() {
+        return isAlerting()
+                && expression() instanceof PushedExpression pushed
+                && !pushed.reads().isEmpty();
+    }
 }

@@ -136,6 +136,16 @@ public final class RuleGroup {
         return isShared() || rule.isAlerting();
     }
 
+    /// Whether another group has the same rules on the same samples.
+    public boolean isTwinOf(RuleGroup other) {
+        return !key.equals(other.key)
+                && rulesHash == other.rulesHash
+                && spec.scope().equals(other.spec.scope())
+                && queryOffset.equals(other.queryOffset)
+                && shadow == other.shadow
+                && storage.equals(other.storage);
+    }
+
     /// Whether a reload would give this group again. Thread-safe.
     public boolean isSame(
             RuleGroupSpec other, RuleSettings settings, Storage otherStorage, boolean otherShadow) {
@@ -155,7 +165,8 @@ public final class RuleGroup {
                 spec.queryOffset(),
                 spec.limit(),
                 bare,
-                spec.scope());
+                spec.scope(),
+                spec.extensions());
     }
 
     public void close() {

@@ -36,7 +36,7 @@ public final class RuleState implements Cloneable {
     private Instant keptAlive = Instant.MIN;
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
-    private Instant lastRewindBegan = Instant.MIN;
+
     private Instant awaitsSince = Instant.MIN;
 
     RuleState() {}
@@ -115,15 +115,6 @@ public final class RuleState implements Cloneable {
         if (time.isBefore(definedSince)) {
             definedSince = time;
         }
-    }
-
-    /// When its last finished rewind began. That covered the samples which had arrived by then.
-    public Instant lastRewindBegan() {
-        return lastRewindBegan;
-    }
-
-    public void lastRewindBegan(Instant time) {
-        lastRewindBegan = time;
     }
 
     /// Keeps rewinds from going back before this time.

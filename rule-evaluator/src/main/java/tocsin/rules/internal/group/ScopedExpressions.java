@@ -34,6 +34,11 @@ public final class ScopedExpressions implements Expressions {
     }
 
     @Override
+    public Expression probe() {
+        return confined.probe();
+    }
+
+    @Override
     public Expressions together(Together group) {
         return confined.together(group);
     }

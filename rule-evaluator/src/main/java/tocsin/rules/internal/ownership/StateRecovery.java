@@ -91,13 +91,17 @@ public final class StateRecovery {
         boolean inSync = isInSync();
         for (Rule rule : group.alertingRules()) {
             recover(rule, key);
+            context.stored().adoptReleased(rule);
         }
         return inSync ? progress.lastEvaluation(key) : matchingCheckpoint(key);
     }
 
     private void recover(Rule rule, String key) {
         Instant ownProgress = progress.lastEvaluation(group.key());
-        String source = progress.knows(key, rule) ? key : previousGroupOf(rule).orElse(null);
+        String source =
+                progress.knows(key, rule)
+                        ? key
+                        : previousGroupOf(rule).or(() -> twinWith(rule)).orElse(null);
         if (source == null) {
             // The rule was removed and added again, so its conditions may have ended in between.
             Instant added = members.changedAt(group.key());
@@ -131,6 +135,14 @@ public final class StateRecovery {
                                 .thenComparing(key -> key.endsWith(";" + spec.name()))
                                 .thenComparing(key -> key.startsWith(spec.file() + ";"))
                                 .thenComparing(progress::lastEvaluation));
+    }
+
+    /// A group that is renamed by creating the new one first has the old one beside it.
+    private Optional<String> twinWith(Rule rule) {
+        return context.stored()
+                .twinsOf(group)
+                .filter(key -> isRecent(key) && progress.knows(key, rule))
+                .max(Comparator.comparing(progress::lastEvaluation));
     }
 
     private Instant matchingCheckpoint(String key) {

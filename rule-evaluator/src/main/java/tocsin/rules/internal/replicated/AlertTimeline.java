@@ -1,61 +1,51 @@
 package tocsin.rules.internal.replicated;
 
 import tocsin.rules.AlertState;
-import tocsin.rules.RuleGroupView.LateAlert;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The recent past of one alert of a rule. With the alert's current state, it gives the state at
-/// any time that a rewind can start from, and what the receivers have already heard.
+/// any time that a rewind can start from.
 ///
+/// @param hold a hold of release 0.3.0, which kept the alert's state; see `ReleasedState`
 /// @param episodes the ended periods in which it was pending or firing, oldest first
-/// @param notified the ended incidents that were sent, oldest first
-/// @param correction what the last rewind changed for its receivers
+/// @param notified the ended incidents that were sent, for members of release 0.3.0
 public record AlertTimeline(
-        Optional<Hold> hold,
-        List<Episode> episodes,
-        List<Span> notified,
-        Optional<Correction> correction,
-        Instant updatedAt) {
+        Optional<Hold> hold, List<Episode> episodes, List<Span> notified, Instant updatedAt) {
     public static final AlertTimeline EMPTY =
-            new AlertTimeline(
-                    Optional.empty(), List.of(), List.of(), Optional.empty(), Instant.EPOCH);
+            new AlertTimeline(Optional.empty(), List.of(), List.of(), Instant.EPOCH);
 
     /// An alert can end at most this often within the default number of evaluations that a rewind
     /// covers.
     private static final int MAX_ENTRIES = 120;
 
-    /// The alert has left the result, and keeps its state.
-    ///
-    /// @param since the evaluation at which it would have ended
-    /// @param began when the tolerance began to run, which is later if evaluations were missed
-    /// @param returnedAt when a pending alert came back; its start is in doubt until a rewind
-    public record Hold(Instant since, Instant began, Optional<Instant> returnedAt) {}
+    /// The alert left the result at `since`. If it is pending, it came back at `returnedAt`.
+    public record Hold(Instant since, Optional<Instant> returnedAt) {}
 
     /// A period that ended at the first evaluation at which the alert was not active.
-    ///
-    /// @param firedAt before `activeAt` if it continued an incident that was held
-    public record Episode(Instant activeAt, Optional<Instant> firedAt, Instant endedAt) {}
-
-    /// An incident as its receivers know it.
-    public record Span(Instant start, Instant end) {
-        public boolean overlaps(Span other) {
-            return start.isBefore(other.end) && other.start.isBefore(end);
+    public record Episode(Instant activeAt, Optional<Instant> firedAt, Instant endedAt) {
+        /// The episode that a step of the fold at `at` has ended.
+        public static Optional<Episode> between(
+                Optional<AlertState> before, Optional<AlertState> after, Instant at) {
+            if (after.filter(state -> !(state instanceof AlertState.Resolved)).isPresent()) {
+                return Optional.empty();
+            }
+            return switch (before.orElse(null)) {
+                case AlertState.Pending pending ->
+                        Optional.of(new Episode(pending.activeAt(), Optional.empty(), at));
+                case AlertState.Firing firing ->
+                        Optional.of(
+                                new Episode(firing.activeAt(), Optional.of(firing.firedAt()), at));
+                case null, default -> Optional.empty();
+            };
         }
     }
 
-    /// A change that a rewind made for the receivers.
-    ///
-    /// @param withdrawn whether an incident was resolved as wrong, instead of found
-    public record Correction(boolean withdrawn, Instant at) {
-        public LateAlert.Effect effect() {
-            return withdrawn ? LateAlert.Effect.WITHDRAWN : LateAlert.Effect.FROM_BACKLOG;
-        }
-    }
+    /// An incident that has ended.
+    public record Span(Instant start, Instant end) {}
 
     public AlertTimeline {
         episodes = newest(episodes);
@@ -67,35 +57,28 @@ public record AlertTimeline(
                 entries.subList(Math.max(0, entries.size() - MAX_ENTRIES), entries.size()));
     }
 
-    /// Its hold, unless that belongs to an earlier state of the alert.
-    public Optional<Hold> holdOf(Optional<AlertState> state) {
-        return hold.filter(held ->
-                state.filter(known ->
-                                !(known instanceof AlertState.Resolved)
-                                        && known.activeAt().isBefore(held.since()))
-                        .isPresent());
+    /// Adds an episode, in place of any that an earlier run of the same evaluations has left.
+    public AlertTimeline with(Episode ended) {
+        return withEpisodes(ended.activeAt().plusMillis(1), List.of(ended));
     }
 
-    /// Whether a rewind has sent an incident so late that the pipeline has had it for less than
-    /// half of its length. That time may lie between two flushes of its group.
-    public boolean wasSentLate(Span incident, Instant now) {
-        Duration half = Duration.between(incident.start(), incident.end()).dividedBy(2);
-        return correction
-                .filter(found -> !found.withdrawn() && found.at().isAfter(now.minus(half)))
-                .isPresent();
+    /// Replaces the episodes that end at or after a time.
+    public AlertTimeline withEpisodes(Instant from, List<Episode> later) {
+        List<Episode> all =
+                Stream.concat(
+                                episodes.stream()
+                                        .filter(episode -> episode.endedAt().isBefore(from)),
+                                later.stream())
+                        .toList();
+        return new AlertTimeline(Optional.empty(), all, notified, updatedAt);
     }
 
-    /// The timeline after one more evaluation, which may repeat an earlier one.
-    public AlertTimeline after(
-            Optional<Hold> next, Optional<Episode> ended, Optional<Span> resolved) {
-        var allEpisodes = new ArrayList<>(episodes);
-        ended.ifPresent(episode -> {
-            allEpisodes.removeIf(other -> !other.activeAt().isBefore(episode.activeAt()));
-            allEpisodes.add(episode);
-        });
-        var allNotified = new ArrayList<>(notified);
-        resolved.filter(span -> !notified.contains(span)).ifPresent(allNotified::add);
-        return new AlertTimeline(next, allEpisodes, allNotified, correction, updatedAt);
+    public AlertTimeline withNotified(Span incident) {
+        return new AlertTimeline(
+                hold,
+                episodes,
+                Stream.concat(notified.stream(), Stream.of(incident)).toList(),
+                updatedAt);
     }
 
     /// The timeline to store at `now`, without what ended before `oldest`.
@@ -104,7 +87,6 @@ public record AlertTimeline(
                 hold,
                 episodes.stream().filter(episode -> episode.endedAt().isAfter(oldest)).toList(),
                 notified.stream().filter(span -> span.end().isAfter(oldest)).toList(),
-                correction,
                 now);
     }
 }

@@ -7,7 +7,6 @@ import tocsin.replica.MapSchema;
 import tocsin.replica.Replication;
 import tocsin.rules.RuleAlertKey;
 import tocsin.rules.RuleStateSchema;
-import tocsin.rules.internal.replicated.AlertTimeline.Correction;
 import tocsin.rules.internal.replicated.AlertTimeline.Episode;
 import tocsin.rules.internal.replicated.AlertTimeline.Hold;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
@@ -17,8 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// The replicated map `rule-timelines`, with the keys of `rule-state`. The last write wins, so
-/// after a partition an incident may be sent again.
+/// The replicated map `rule-timelines`, with the keys of `rule-state`. The last write wins.
 public final class AlertTimelineSchema
         implements MapSchema<RuleAlertKey, AlertTimeline>, Codec<AlertTimeline> {
     private static final int VERSION = 1;
@@ -60,7 +58,7 @@ public final class AlertTimelineSchema
         out.flag(value.hold().isPresent());
         value.hold()
                 .ifPresent(hold ->
-                        write(out.instant(hold.since()).instant(hold.began()), hold.returnedAt()));
+                        write(out.instant(hold.since()).instant(hold.since()), hold.returnedAt()));
         out.number(value.episodes().size());
         for (Episode episode : value.episodes()) {
             write(out.instant(episode.activeAt()), episode.firedAt());
@@ -68,19 +66,19 @@ public final class AlertTimelineSchema
         }
         out.number(value.notified().size());
         value.notified().forEach(span -> out.instant(span.start()).instant(span.end()));
-        out.flag(value.correction().isPresent());
-        value.correction()
-                .ifPresent(correction -> out.flag(correction.withdrawn()).instant(correction.at()));
+        out.flag(false);
         return out.instant(value.updatedAt()).bytes();
     }
 
     @Override
     public AlertTimeline decode(byte[] bytes) {
         var in = new FieldReader(bytes, VERSION);
-        Optional<Hold> hold =
-                in.flag()
-                        ? Optional.of(new Hold(in.instant(), in.instant(), read(in)))
-                        : Optional.empty();
+        Optional<Hold> hold = Optional.empty();
+        if (in.flag()) {
+            Instant since = in.instant();
+            in.instant(); // when its tolerance began
+            hold = Optional.of(new Hold(since, read(in)));
+        }
         var episodes = new ArrayList<Episode>();
         for (int left = in.count(5); left > 0; left--) {
             episodes.add(new Episode(in.instant(), read(in), in.instant()));
@@ -89,9 +87,12 @@ public final class AlertTimelineSchema
         for (int left = in.count(4); left > 0; left--) {
             notified.add(new Span(in.instant(), in.instant()));
         }
-        Optional<Correction> correction =
-                in.flag() ? Optional.of(new Correction(in.flag(), in.instant())) : Optional.empty();
-        var value = new AlertTimeline(hold, episodes, notified, correction, in.instant());
+        if (in.flag()) {
+            // What the last rewind changed, which the ledger now shows.
+            in.flag();
+            in.instant();
+        }
+        var value = new AlertTimeline(hold, episodes, notified, in.instant());
         in.end();
         return value;
     }

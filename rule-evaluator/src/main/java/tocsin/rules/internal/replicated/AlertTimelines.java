@@ -44,18 +44,6 @@ public final class AlertTimelines {
         return byRule.getOrDefault(rule, Map.of()).getOrDefault(alert, AlertTimeline.EMPTY);
     }
 
-    /// Changes a timeline on this member only, until its next write or [#dropLocalChanges].
-    public void putLocally(String rule, Fingerprint alert, AlertTimeline timeline) {
-        index(new RuleAlertKey(rule, alert), Optional.of(timeline));
-    }
-
-    public void dropLocalChanges(String rule) {
-        for (Fingerprint alert : of(rule).keySet()) {
-            var key = new RuleAlertKey(rule, alert);
-            index(key, map.get(key));
-        }
-    }
-
     /// Stores a timeline if it has changed.
     public void put(String rule, Fingerprint alert, AlertTimeline timeline) {
         if (!timeline.equals(get(rule, alert))) {

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,16 +31,13 @@ public final class RuleStates {
     private final Map<String, Map<Fingerprint, RuleAlert>> byRule = new HashMap<>();
     private final Map<String, Instant> lastWrites = new HashMap<>();
 
-    /// The alerts with a local state that must not replace a peer's new timer.
-    private final Set<RuleAlertKey> inDoubt = new HashSet<>();
-
     public RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, EventLoop loop) {
         this.map = map;
         this.loop = loop;
         map.forEach((key, alert) -> replicated(key, Optional.of(alert)));
         map.watch((key, _, after) -> {
             after.ifPresent(alert -> keepEarlierTimer(key, alert));
-            after.ifPresent(alert -> keepLaterIncident(key, alert));
+
             replicated(key, after);
         });
     }
@@ -54,27 +50,12 @@ public final class RuleStates {
         RuleAlert own = byRule.getOrDefault(key.rule(), Map.of()).get(key.alert());
         if (own == null
                 || own.evaluatedAt().isBefore(start)
-                || inDoubt.contains(key)
                 || !incoming.state().equals(Optional.of(new AlertState.Pending(start)))) {
             return;
         }
         AlertState state = own.state().orElseThrow();
         if (!(state instanceof AlertState.Resolved) && state.activeAt().isBefore(start)) {
             writeBack(key, incoming, own);
-        }
-    }
-
-    /// After a partition, the other side's resend of an earlier resolution can win the merge
-    /// against an incident that this member has sent. Nobody would then resolve that incident.
-    private void keepLaterIncident(RuleAlertKey key, RuleAlert incoming) {
-        RuleAlert own = byRule.getOrDefault(key.rule(), Map.of()).get(key.alert());
-        if (own != null
-                && own.lastSentAt().isPresent()
-                && own.state().orElseThrow() instanceof AlertState.Firing firing
-                && incoming.state().orElse(null) instanceof AlertState.Resolved earlier
-                && earlier.resolvedAt().isBefore(firing.firedAt())) {
-            writeBack(
-                    key, incoming, RuleAlerts.evaluated(own, own.state(), incoming.evaluatedAt()));
         }
     }
 
@@ -100,7 +81,7 @@ public final class RuleStates {
     }
 
     private void remember(RuleAlertKey key, Optional<RuleAlert> alert) {
-        inDoubt.remove(key);
+
         if (alert.flatMap(RuleAlert::state).isPresent()) {
             byRule.computeIfAbsent(key.rule(), _ -> new LinkedHashMap<>())
                     .put(key.alert(), alert.get());
@@ -186,18 +167,6 @@ public final class RuleStates {
         var key = new RuleAlertKey(rule, evaluated.labels().fingerprint());
         if (evaluated.state().isEmpty() && map.get(key).isEmpty()) {
             MapWrites.put(map, key, evaluated);
-        }
-    }
-
-    /// Like [#put], on this member only, until the alert's next write on any member.
-    ///
-    /// @param timerRuns whether it is pending and in the result. Otherwise it has probably ended on
-    ///   the peers, and a timer that they start belongs to a new incident
-    public void putLocally(String rule, RuleAlert evaluated, boolean timerRuns) {
-        var key = new RuleAlertKey(rule, evaluated.labels().fingerprint());
-        remember(key, Optional.of(evaluated));
-        if (!timerRuns && evaluated.state().isPresent()) {
-            inDoubt.add(key);
         }
     }
 

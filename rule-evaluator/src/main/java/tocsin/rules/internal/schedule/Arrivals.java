@@ -1,71 +1,64 @@
 package tocsin.rules.internal.schedule;
 
 import tocsin.labels.Labels;
-import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.promql.source.ArrivalListener;
-import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.SeriesName;
+import tocsin.rules.internal.schedule.Backlogs.Range;
+import tocsin.rules.internal.time.RuleTiming;
 
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/// Collects what the store reports on its writers' threads. Late samples are merged by name, so a
-/// backlog of any size needs one entry for each metric and team. Thread-safe.
+/// Collects what the store reports on its writers' threads. Thread-safe.
 final class Arrivals implements ArrivalListener {
+    /// Further series that are due for a rewind are merged by name.
+    private static final int MAX_SERIES = 200_000;
+
     private final EventLoop loop;
+    private final LongSupplier clock;
     private final Settle settle;
-    private final LaggedSeries lagged;
+    private final Backlogs backlogs;
     private final Runnable onLate;
-    private final Map<Origin, Range> late = new ConcurrentHashMap<>();
+    private final Map<Labels, Range> late = new ConcurrentHashMap<>();
     private final AtomicBoolean announced = new AtomicBoolean();
     private final AtomicLong evaluatedThrough = new AtomicLong(Long.MIN_VALUE);
     private volatile Instant lastReceived = Instant.MIN;
-
-    /// The teams that have rules, by label and value.
-    private volatile Map<String, Map<String, Scope>> teams = Map.of();
-
-    /// The series that late samples belong to.
-    ///
-    /// @param team empty if they are no team's that has rules
-    record Origin(SeriesName name, Optional<Scope> team) {
-        boolean concerns(Rule rule) {
-            return rule.scope().isEmpty() || team.filter(rule.scope().get()::includes).isPresent();
-        }
-    }
-
-    /// The timestamps of late samples.
-    record Range(long oldest, long newest) {
-        Range with(Range other) {
-            return new Range(Math.min(oldest, other.oldest), Math.max(newest, other.newest));
-        }
-    }
+    private volatile Predicate<String> isRead = _ -> false;
 
     /// @param onLate runs on the loop when there is something to drain
-    Arrivals(EventLoop loop, Settle settle, LaggedSeries lagged, Runnable onLate) {
+    Arrivals(
+            EventLoop loop,
+            Settle settle,
+            RuleTiming.Rewinding timing,
+            Supplier<Duration> maxSettle,
+            Runnable onLate) {
         this.loop = loop;
+        this.clock = () -> loop.now().toEpochMilli();
         this.settle = settle;
-        this.lagged = lagged;
         this.onLate = onLate;
+        this.backlogs = new Backlogs(timing, maxSettle, this::due, this::announce);
     }
 
-    /// Sets the scopes of the rules, whose late samples are kept apart.
-    void separate(Collection<Scope> scopes) {
-        var byLabel = new HashMap<String, Map<String, Scope>>();
-        for (Scope scope : scopes) {
-            Map<String, Scope> byValue =
-                    byLabel.computeIfAbsent(scope.label(), _ -> new HashMap<>());
-            scope.values().forEach(value -> byValue.put(value, Scope.of(scope.label(), value)));
-        }
-        teams = Map.copyOf(byLabel);
+    Backlogs backlogs() {
+        return backlogs;
+    }
+
+    /// Sets the metric names whose series are followed. So is `up`, which shows a backlog in which
+    /// all the series that rules read have ended.
+    void watch(Predicate<String> metrics) {
+        isRead = metrics.or("up"::equals);
     }
 
     /// Call it before samples up to this time are read.
@@ -91,46 +84,55 @@ final class Arrivals implements ArrivalListener {
 
     @Override
     public void lateFromSender(Labels series, long timestamp) {
-        late(series, timestamp);
-        lagged.late(series, timestamp);
+        if (isRead.test(series.get(Labels.METRIC_NAME))) {
+            backlogs.arrived(series, timestamp, true, clock);
+        }
     }
 
     @Override
-    public void late(Labels series, long timestamp) {
-        SeriesName name = SeriesName.of(series);
-        boolean owned = false;
-        for (Map.Entry<String, Map<String, Scope>> label : teams.entrySet()) {
-            Scope team = label.getValue().get(series.get(label.getKey()));
-            if (team != null) {
-                owned = true;
-                late(new Origin(name, Optional.of(team)), timestamp);
-            }
-        }
-        if (!owned) {
-            late(new Origin(name, Optional.empty()), timestamp);
-        }
+    public boolean wantsPunctual() {
+        return backlogs.hasRuns();
     }
 
-    private void late(Origin origin, long timestamp) {
-        Range known = late.get(origin);
-        // A backlog reports millions of samples, and few of them extend a range.
-        if (known == null || timestamp < known.oldest() || timestamp > known.newest()) {
-            late.merge(origin, new Range(timestamp, timestamp), Range::with);
-        }
+    @Override
+    public void punctualFromSender(Labels series, long timestamp) {
+        backlogs.arrived(series, timestamp, false, clock);
+    }
+
+    /// Repairs and the results of peers are due at once.
+    @Override
+    public void late(Labels series, long timestamp) {
+        due(series, new Range(timestamp, timestamp));
+    }
+
+    private void due(Labels series, Range range) {
+        late.merge(
+                late.size() < MAX_SERIES
+                        ? series
+                        : series.retain(Set.of(Labels.METRIC_NAME, Labels.ALERT_NAME)),
+                range,
+                Range::with);
+        announce();
+    }
+
+    private void announce() {
         if (!announced.get() && announced.compareAndSet(false, true)) {
             loop.surely(onLate);
         }
     }
 
-    /// Passes on and forgets the late samples so far.
-    void drain(BiConsumer<Origin, Range> each) {
+    /// Returns and forgets the late samples that are due, by name and series.
+    Map<SeriesName, Map<Labels, Range>> drain() {
+        var byName = new LinkedHashMap<SeriesName, Map<Labels, Range>>();
         if (announced.getAndSet(false)) {
-            for (Origin origin : List.copyOf(late.keySet())) {
-                Range range = late.remove(origin);
+            for (Labels series : List.copyOf(late.keySet())) {
+                Range range = late.remove(series);
                 if (range != null) {
-                    each.accept(origin, range);
+                    byName.computeIfAbsent(SeriesName.of(series), _ -> new HashMap<>())
+                            .put(series, range);
                 }
             }
         }
+        return byName;
     }
 }

@@ -1,6 +1,10 @@
 package tocsin.rules.internal.schedule;
 
 import tocsin.cluster.ClusterTiming;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.Expression;
+import tocsin.rules.RuleHealth;
+import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.evaluation.GroupEvaluator;
 import tocsin.rules.internal.evaluation.GroupRun;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -20,11 +24,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
-/// skipped. Evaluations missed during downtime run later, at their original timestamps. Confined to
-/// the rules loop.
+/// skipped. Evaluations missed during downtime or an outage of the storage run later, at their
+/// original timestamps. Confined to the rules loop.
 final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.Listener {
     /// This many overruns in a row indicate a slow group. A single one may be a process pause.
     private static final int SLOW_AFTER_OVERRUNS = 2;
@@ -80,7 +85,12 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         this.barrier = shared.barrier();
         this.rewinder = shared.rewinder();
         this.interval = group.interval();
-        this.slots = Slots.of(group.spec().file(), group.spec().name(), interval);
+        this.slots =
+                Slots.of(
+                        group.spec().file(),
+                        group.spec().name(),
+                        group.spec().extensions().phase(),
+                        interval);
         this.evaluator = new GroupEvaluator(group, context, rewinder);
         this.recovery = new StateRecovery(group, context, members);
         this.planner = new CatchUpPlanner(group, context, slots);
@@ -162,6 +172,11 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         planner.continueFrom(before.planner);
         evaluator.continueFrom(before.evaluator);
         if (before.interval.equals(interval)
+                && before.group
+                        .spec()
+                        .extensions()
+                        .phase()
+                        .equals(group.spec().extensions().phase())
                 && before.group.queryOffset().equals(group.queryOffset())) {
             startedThrough = before.startedThrough;
             finishedThrough = before.finishedThrough;
@@ -226,7 +241,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     @Override
     public void ownershipLost() {
         group.rules().stream().filter(group::needsOwner).forEach(rule -> rule.state().disown());
-        group.alertingRules().forEach(context.stored()::disown);
+
         knowsSeries &= !group.isShared();
         planner.reset();
         List<Tick> local =
@@ -401,18 +416,81 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                                 ownership.hasUsableSamples()
                                         && (!group.needsOwner(rule) || ownership.term() == term),
                         run -> {
-                            overruns = run.took().compareTo(interval) < 0 ? 0 : overruns + 1;
-                            if (run.isComplete() && ownership.term() == term) {
-                                commit(run);
+                            if (mayHaveLostStorage(tick) && ownership.term() == term) {
+                                probeStorage(available -> {
+                                    if (available || ownership.term() != term) {
+                                        evaluated(run, term);
+                                    } else {
+                                        awaitStorage(run);
+                                    }
+                                });
+                            } else {
+                                evaluated(run, term);
                             }
-                            if (!run.isComplete()) {
-                                recordLater(tick.slot());
-                            }
-                            skipToPresentIfOverBudget(run);
-                            rewinder.recorded(group, tick.slot());
-                            finish(tick);
                         });
         current = Optional.of(started);
+    }
+
+    private void evaluated(GroupRun run, long term) {
+        Tick tick = run.tick();
+        overruns = run.took().compareTo(interval) < 0 ? 0 : overruns + 1;
+        if (run.isComplete() && ownership.term() == term) {
+            commit(run);
+        }
+        if (!run.isComplete()) {
+            recordLater(tick.slot());
+        }
+        skipToPresentIfOverBudget(run);
+        rewinder.recorded(group, tick.slot());
+        finish(tick);
+    }
+
+    private boolean mayHaveLostStorage(Tick tick) {
+        return tick.owned()
+                && !group.readsPushedSamples()
+                && context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK
+                && context.progress().of(group.key()).isPresent()
+                && group.rules().stream()
+                        .anyMatch(rule -> rule.state().health() == RuleHealth.ERROR);
+    }
+
+    /// A trivial query tells an outage of the storage from an error in a rule.
+    private void probeStorage(Consumer<Boolean> then) {
+        context.io()
+                .execute(() -> {
+                    boolean available = isStorageAvailable();
+                    context.loop().surely(() -> then.accept(available));
+                });
+    }
+
+    private boolean isStorageAvailable() {
+        try {
+            Expression probe = context.expressions().expressionsOf(group.spec()).probe();
+            try {
+                probe.evaluate(context.loop().now().toEpochMilli());
+            } finally {
+                probe.close();
+            }
+            return true;
+        } catch (EvaluationException _) {
+            return false;
+        } catch (RuntimeException _) {
+            return true;
+        }
+    }
+
+    /// Leaves this evaluation and those after it to be caught up, which each due one tries.
+    private void awaitStorage(GroupRun run) {
+        planner.giveBack(run.tick().slot());
+        due.clear();
+        catchUpTime = Duration.ZERO;
+        evaluator.publishHealth(ownership.epoch());
+        Tick now =
+                Tick.inTime(Slots.millis(timer.lastSlot().orElseThrow()), true)
+                        .settledFor(timer.settle());
+        group.rules().forEach(rule -> context.resendFiring(group, rule, now));
+        ownership.progressed();
+        finish(run.tick());
     }
 
     /// The plan for catching up rests on the last known duration, which may be missing or too
@@ -484,7 +562,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     }
 
     boolean mayRewind() {
-        return !stopped && ownership.hasUsableSamples() && !rewinder.isSuspended();
+        return !stopped && ownership.hasUsableSamples() && rewinder.cutOffSince().isEmpty();
     }
 
     boolean isReadyToRewind() {

@@ -51,7 +51,11 @@ final class GroupViews {
                 group.interval(),
                 group.rules().stream().map(rule -> of(rule, stateKey, context)).toList(),
                 newer.map(RuleGroupMark::slot).or(evaluator::lastEvaluation),
-                newer.map(RuleGroupMark::took).orElse(evaluator.lastDuration()),
+                // A member that is not the owner evaluates only the recording rules.
+                mark.map(RuleGroupMark::took)
+                        .filter(took ->
+                                newer.isPresent() || took.compareTo(evaluator.lastDuration()) > 0)
+                        .orElse(evaluator.lastDuration()),
                 mark.map(RuleGroupMark::ticks).orElse(List.of()),
                 owner,
                 group.isShadow());

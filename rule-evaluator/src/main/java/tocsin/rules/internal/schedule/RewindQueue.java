@@ -1,9 +1,13 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.group.SeriesName;
+import tocsin.rules.internal.schedule.Backlogs.Range;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,15 +18,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The rules whose past evaluations are out of date, each with the first time that is. Marking a
-/// rule also marks those that read its results. Confined to the rules loop.
+/// rule also marks those that read its results. Each team has a lane of its own, which a mark does
+/// not leave, so no team waits for another's rewind. Confined to the rules loop.
 final class RewindQueue {
     private final Map<String, GroupScheduler> groups;
-    private final Consumer<Instant> onMarked;
-    private final Map<String, Instant> waiting = new LinkedHashMap<>();
+    private final Consumer<Optional<Scope>> onMarked;
+    private final Map<Optional<Scope>, Map<String, Instant>> lanes = new LinkedHashMap<>();
     private RuleIndex index = new RuleIndex(List.of());
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
 
@@ -31,10 +38,9 @@ final class RewindQueue {
     private Map<String, Instant> standby = new HashMap<>();
 
     private Map<String, Instant> olderStandby = new HashMap<>();
-    private Instant oldest = Instant.MAX;
 
     /// @param groups a live view of the running groups
-    RewindQueue(Map<String, GroupScheduler> groups, Consumer<Instant> onMarked) {
+    RewindQueue(Map<String, GroupScheduler> groups, Consumer<Optional<Scope>> onMarked) {
         this.groups = groups;
         this.onMarked = onMarked;
     }
@@ -49,18 +55,45 @@ final class RewindQueue {
     }
 
     /// Marks the rules that have read, or written, the times of late samples.
-    void late(Arrivals.Origin origin, Arrivals.Range range) {
-        index.readers(origin.name()).stream()
-                .filter(reader -> origin.concerns(reader.entry().rule()))
-                .forEach(reader -> markReader(reader, range));
-        index.writers(origin.name()).stream()
-                .filter(writer -> origin.concerns(writer.rule()))
-                .forEach(writer -> mark(writer, range.oldest(), range.newest()));
+    void late(SeriesName name, Map<Labels, Range> series) {
+        // A member that stands by gets the owner's results after their time as a matter of course.
+        Predicate<RuleIndex.Entry> matters =
+                entry -> index.writers(name).isEmpty() || scheduler(entry).evaluates(entry.rule());
+        for (RuleIndex.Reader reader : index.readers(name)) {
+            if (matters.test(reader.entry())) {
+                range(series, reader.entry().rule(), reader.read().matchers())
+                        .ifPresent(range -> markReader(reader, range));
+            }
+        }
+        for (RuleIndex.Entry writer : index.writers(name)) {
+            if (matters.test(writer)) {
+                range(series, writer.rule(), List.of())
+                        .ifPresent(range -> mark(writer, range.oldest(), range.newest()));
+            }
+        }
+    }
+
+    /// The times of the series that a selector of a rule matches. A bare name stands for all its
+    /// series.
+    private static Optional<Range> range(
+            Map<Labels, Range> series, Rule rule, List<Matcher> selector) {
+        Range all = null;
+        for (Map.Entry<Labels, Range> each : series.entrySet()) {
+            Labels labels = each.getKey();
+            Range wider = all == null ? each.getValue() : all.with(each.getValue());
+            if (!wider.equals(all)
+                    && (labels.size() == (labels.has(Labels.ALERT_NAME) ? 2 : 1)
+                            || (rule.scope().map(scope -> scope.contains(labels)).orElse(true)
+                                    && Matcher.all(selector, labels)))) {
+                all = wider;
+            }
+        }
+        return Optional.ofNullable(all);
     }
 
     /// Marks the rules of other groups that ran before a group had written these results.
     void recorded(RuleGroup group, Instant slot) {
-        var range = new Arrivals.Range(group.sampleMillis(slot), group.sampleMillis(slot));
+        var range = new Range(group.sampleMillis(slot), group.sampleMillis(slot));
         readersInOtherGroups
                 .computeIfAbsent(
                         group.key(),
@@ -74,7 +107,7 @@ final class RewindQueue {
                 .forEach(reader -> markReader(reader, range));
     }
 
-    private void markReader(RuleIndex.Reader reader, Arrivals.Range range) {
+    private void markReader(RuleIndex.Reader reader, Range range) {
         mark(
                 reader.entry(),
                 range.oldest() + reader.read().offset(),
@@ -98,23 +131,31 @@ final class RewindQueue {
         index.get(ruleKey).ifPresent(entry -> mark(entry, from));
     }
 
+    /// Marks a rule again that was taken from a lane.
+    void mark(Optional<Scope> lane, String ruleKey, Instant from) {
+        index.get(ruleKey).ifPresent(entry -> mark(lane, entry, from));
+    }
+
     /// Marks a rule if its evaluation at this time has started.
-    void markIfStarted(String ruleKey, Instant slot) {
+    void markIfStarted(Optional<Scope> lane, String ruleKey, Instant slot) {
         index.get(ruleKey)
                 .filter(entry -> !slot.isAfter(scheduler(entry).startedThrough()))
-                .ifPresent(entry -> mark(entry, slot));
+                .ifPresent(entry -> mark(lane, entry, slot));
     }
 
     private void mark(RuleIndex.Entry start, Instant from) {
+        mark(start.rule().scope(), start, from);
+    }
+
+    private void mark(Optional<Scope> lane, RuleIndex.Entry start, Instant from) {
         var open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty()) {
             RuleIndex.Entry entry = open.remove();
             String key = entry.rule().key();
             if (!scheduler(entry).evaluates(entry.rule())) {
                 standby.merge(key, from, RewindQueue::earlier);
-            } else if (from.isBefore(waiting.getOrDefault(key, Instant.MAX))) {
-                waiting.put(key, from);
-                oldest = earlier(oldest, from);
+            } else if (from.isBefore(waiting(lane).getOrDefault(key, Instant.MAX))) {
+                lanes.computeIfAbsent(lane, _ -> new LinkedHashMap<>()).put(key, from);
                 SeriesName output = entry.rule().output();
                 index.readers(entry.rule()).forEach(reader -> open.add(reader.entry()));
                 index.writers(output).stream()
@@ -122,9 +163,13 @@ final class RewindQueue {
                         .forEach(open::add);
             }
         }
-        if (waiting.containsKey(start.rule().key())) {
-            onMarked.accept(from);
+        if (waiting(lane).containsKey(start.rule().key())) {
+            onMarked.accept(lane);
         }
+    }
+
+    private Map<String, Instant> waiting(Optional<Scope> lane) {
+        return lanes.getOrDefault(lane, Map.of());
     }
 
     /// Marks the alerting rules of a group that this member has taken over.
@@ -150,28 +195,27 @@ final class RewindQueue {
     }
 
     boolean contains(String ruleKey) {
-        return waiting.containsKey(ruleKey);
+        return lanes.values().stream().anyMatch(waiting -> waiting.containsKey(ruleKey));
     }
 
     /// The oldest marked time, or [Instant#MAX].
     Instant oldest() {
-        return oldest;
+        return lanes.values().stream()
+                .flatMap(waiting -> waiting.values().stream())
+                .reduce(Instant.MAX, RewindQueue::earlier);
     }
 
-    /// The groups that have marked rules.
-    Stream<GroupScheduler> groups() {
-        return waiting.keySet().stream()
+    /// The groups that have marked rules in a lane.
+    Stream<GroupScheduler> groups(Optional<Scope> lane) {
+        return waiting(lane).keySet().stream()
                 .flatMap(key -> index.get(key).stream())
                 .map(this::scheduler)
                 .distinct();
     }
 
-    /// Removes all marks, and returns them by rule key.
-    Map<String, Instant> take() {
-        var taken = new LinkedHashMap<>(waiting);
-        waiting.clear();
-        oldest = Instant.MAX;
-        return taken;
+    /// Removes the marks of a lane, and returns them by rule key.
+    Map<String, Instant> take(Optional<Scope> lane) {
+        return Objects.requireNonNullElse(lanes.remove(lane), Map.of());
     }
 
     private GroupScheduler scheduler(RuleIndex.Entry entry) {

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.labels.Scope;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.evaluation.GroupRewind;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -20,15 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
-/// One rewind of all marked rules. It always takes the oldest step that any group has left, so each
-/// reads corrected inputs, and all reach the present together. That lets the pipeline judge their
-/// incidents against each other. One step runs at a time, beside the current evaluations, whose
-/// times it then covers too. Confined to the rules loop.
+/// One rewind of the marked rules of a lane. It always takes the oldest step that any group has
+/// left, so each reads corrected inputs, and all reach the present together. That lets the pipeline
+/// judge their incidents against each other. One step runs at a time, beside the current
+/// evaluations, whose times it then covers too. Confined to the rules loop.
 final class RewindRound {
     private final RuleContext context;
     private final RewindQueue queue;
     private final RewindMetrics metrics;
+    private final Optional<Scope> lane;
+    private final Executor steps;
     private final Runnable onEnd;
     private final Deadline budget;
     private final List<Cursor> cursors = new ArrayList<>();
@@ -39,7 +44,6 @@ final class RewindRound {
     private final Map<String, Instant> upcoming = new HashMap<>();
 
     private final List<AlertBatch> toSend = new ArrayList<>();
-    private boolean interrupted;
 
     /// The progress of one group.
     private static final class Cursor {
@@ -72,7 +76,15 @@ final class RewindRound {
         }
     }
 
-    RewindRound(RuleContext context, RewindQueue queue, RewindMetrics metrics, Runnable onEnd) {
+    RewindRound(
+            RuleContext context,
+            RewindQueue queue,
+            RewindMetrics metrics,
+            Optional<Scope> lane,
+            Executor steps,
+            Runnable onEnd) {
+        this.lane = lane;
+        this.steps = steps;
         this.context = context;
         this.queue = queue;
         this.metrics = metrics;
@@ -82,10 +94,11 @@ final class RewindRound {
 
     /// Takes the marked rules. Those that cannot be rewound yet are marked again.
     ///
+    /// @param isRunning selects the keys of the rules that another lane is rewinding
     /// @return whether there is anything to evaluate
-    boolean plan(LateSamples late) {
-        List<GroupScheduler> groups = queue.groups().toList();
-        Map<String, Instant> marks = queue.take();
+    boolean plan(LateSamples late, Predicate<String> isRunning) {
+        List<GroupScheduler> groups = queue.groups(lane).toList();
+        Map<String, Instant> marks = queue.take(lane);
         for (GroupScheduler scheduler : groups) {
             var firsts = new LinkedHashMap<RuleIndex.Entry, Instant>();
             for (Rule rule : scheduler.group().rules()) {
@@ -93,7 +106,9 @@ final class RewindRound {
                 if (from == null) {
                     continue;
                 }
-                if (scheduler.isReadyToRewind() && scheduler.evaluates(rule)) {
+                if (scheduler.isReadyToRewind()
+                        && scheduler.evaluates(rule)
+                        && !isRunning.test(rule.key())) {
                     Instant first = first(scheduler, rule, from);
                     if (first.isAfter(scheduler.startedThrough())) {
                         upcoming.put(rule.key(), first);
@@ -102,7 +117,7 @@ final class RewindRound {
                         rules.put(rule.key(), first);
                     }
                 } else {
-                    queue.mark(rule.key(), from);
+                    queue.mark(lane, rule.key(), from);
                 }
             }
             if (!firsts.isEmpty()) {
@@ -138,11 +153,6 @@ final class RewindRound {
         return rules.containsKey(ruleKey);
     }
 
-    /// Whether it has left a group that it had begun to a later rewind.
-    boolean wasInterrupted() {
-        return interrupted;
-    }
-
     /// The oldest time that an unfinished rule started from, or [Instant#MAX].
     Instant oldest() {
         return cursors.stream()
@@ -167,7 +177,7 @@ final class RewindRound {
         }
         send();
         if (cursors.isEmpty()) {
-            upcoming.forEach(queue::markIfStarted);
+            upcoming.forEach((key, slot) -> queue.markIfStarted(lane, key, slot));
             onEnd.run();
         } else {
             context.loop().after(context.timing().rewinding().checkInterval(), this::advance);
@@ -196,14 +206,16 @@ final class RewindRound {
         }
         Instant slot = cursor.next;
         cursor.next = cursor.scheduler.slots().atOrAfter(slot.plusMillis(1));
-        context.io()
-                .execute(() -> {
-                    try {
-                        cursor.rewind.step(slot);
-                    } finally {
-                        context.loop().surely(() -> stepped(cursor, last));
-                    }
-                });
+        if (!slot.isBefore(newest)) {
+            cursor.rewind.nearEnd(slot);
+        }
+        steps.execute(() -> {
+            try {
+                cursor.rewind.step(slot);
+            } finally {
+                context.loop().surely(() -> stepped(cursor, last));
+            }
+        });
     }
 
     /// A group that is out of time finishes at once, since it may never overtake its schedule.
@@ -228,8 +240,8 @@ final class RewindRound {
 
     /// Leaves the rules to a later rewind, after a reload or a change of owner.
     private void abandon(Cursor cursor) {
-        interrupted = true;
-        cursor.rules.forEach(key -> queue.mark(key, Objects.requireNonNull(rules.get(key))));
+
+        cursor.rules.forEach(key -> queue.mark(lane, key, Objects.requireNonNull(rules.get(key))));
         remove(cursor);
     }
 

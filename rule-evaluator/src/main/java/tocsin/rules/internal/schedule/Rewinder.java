@@ -1,6 +1,6 @@
 package tocsin.rules.internal.schedule;
 
-import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
@@ -18,13 +18,16 @@ import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Makes rules give Prometheus's results although their samples are pushed, and may be late.
 ///
@@ -33,65 +36,97 @@ import java.util.function.Supplier;
 ///
 /// 1. **Settle.** The evaluation for time T starts a little after T, so that scrapes are whole
 ///    ([Settle]).
-/// 2. **Hold.** An alert that leaves the result while its series are overdue keeps its state, for
-///    at most the tolerance (`AlertFold`).
-/// 3. **Rewind.** A sample for a time that was already evaluated marks the rules that read it
-///    ([RewindQueue]). When the backlog has arrived, they are evaluated again from that time
-///    ([RewindRound]). Stored results are replaced, missed incidents are sent, and wrong ones are
-///    resolved (`Reconciliation`). Until then, a new alert on a backlog's series ([LaggedSeries])
-///    is not sent, because a missed incident cannot be notified once a later one is.
+/// 2. **Hold.** The resolution of an alert whose series are overdue is postponed (`Sender`).
+/// 3. **Rewind.** A sender that has delivered a backlog ([Backlogs]) marks the rules that select
+///    its series ([RewindQueue]). They are evaluated again from that time ([RewindRound]), which
+///    replaces their state and results. The `Sender` then sends the difference.
 ///
-/// So punctual senders give Prometheus's pages and values, except for later resolutions. Within the
-/// tolerance, a lag ends no alert. Once the samples are complete, every incident in them has been
-/// sent, and the recorded series are Prometheus's. Repeating a rewind changes nothing, so a restart
-/// or a new owner repeats any that may not have finished.
-///
-/// Confined to the rules loop.
+/// Repeating a rewind changes nothing, so a restart or a new owner repeats any that may not have
+/// finished. The teams' rewinds take turns, one step at a time. Confined to the rules loop.
 final class Rewinder implements LateSamples {
-    /// The pause after a rewind is this fraction of the time that it covered.
-    private static final int PAUSE_DIVISOR = 4;
-
     private final RuleContext context;
     private final EventLoop loop;
     private final RuleTiming.Rewinding timing;
     private final GroupOwnership cluster;
     private final ReplicatedMap<String, RewindStatus> statuses;
     private final Settle settle;
-    private final LaggedSeries lagged;
     private final Arrivals arrivals;
+    private final Isolation isolation;
     private final RewindQueue queue;
-    private final BacklogWait wait;
     private final RewindMetrics metrics;
-    private Optional<RewindRound> round = Optional.empty();
+    private final Map<Optional<Scope>, Lane> lanes = new LinkedHashMap<>();
 
-    /// Whether late samples are among the causes of the queue's marks, and of the running rewind.
-    private boolean backlogQueued;
-
-    private boolean backlogInRound;
-
-    /// Whether marks of a group that was taken over are queued. Its alerts are held until they are
-    /// rewound, so they do not wait for the pause.
-    private boolean takeoverQueued;
+    /// The running step of a rewind, and those of other lanes that wait for it.
+    private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
 
     private boolean checkScheduled;
     private boolean started;
     private boolean stopped;
-    private boolean inMajority = true;
-    private Instant majorityLostAt = Instant.MIN;
-    private final Deadline rejoinWait;
 
-    /// On the monotonic clock: until when evaluations pause after a restart, and when the last
-    /// round ended.
+    /// On the monotonic clock: until when evaluations pause after a restart.
     private long resumesAt;
-
-    private long roundEndedAt;
-    private Duration roundTook = Duration.ZERO;
-
-    /// The time that the last round covered; zero if it was interrupted.
-    private Duration roundCovered = Duration.ZERO;
 
     /// The oldest time that a rewind has started from since the status was last renewed.
     private Instant recentlyRewound = Instant.MAX;
+
+    /// The rewinds of one team.
+    private final class Lane {
+        private final Optional<Scope> team;
+        private final Deadline quiet = new Deadline(loop, timing.quiet());
+        private final Deadline maxWait = new Deadline(loop, timing.maxWait());
+        private Deadline pause = new Deadline(loop, Duration.ZERO);
+        private boolean marked;
+        private Optional<RewindRound> round = Optional.empty();
+
+        Lane(Optional<Scope> team) {
+            this.team = team;
+        }
+
+        void marked() {
+            marked = true;
+            quiet.restart();
+            maxWait.startIfClear();
+            checkSoon();
+        }
+
+        /// Whether the marks have stopped and all groups can take part, or the wait is over.
+        boolean isDue() {
+            return marked
+                    && round.isEmpty()
+                    && !pause.isPending()
+                    && (!maxWait.isPending()
+                            || (!quiet.isPending()
+                                    && queue.groups(team).noneMatch(GroupScheduler::isResuming)));
+        }
+
+        void start() {
+            marked = false;
+            maxWait.clear();
+            long start = loop.monotonicNanos();
+            var planned =
+                    new RewindRound(
+                            context,
+                            queue,
+                            metrics,
+                            team,
+                            Rewinder.this::step,
+                            () -> ended(Duration.ofNanos(loop.monotonicNanos() - start)));
+            if (planned.plan(Rewinder.this, Rewinder.this::isRunning)) {
+                round = Optional.of(planned);
+                recentlyRewound = Collections.min(List.of(recentlyRewound, planned.oldest()));
+                planned.advance();
+            }
+        }
+
+        /// The pause is as long as the rewind took, so one team's use at most half a core.
+        private void ended(Duration took) {
+            round = Optional.empty();
+            pause = new Deadline(loop, took);
+            pause.restart();
+            metrics.rewound(took);
+            checkSoon();
+        }
+    }
 
     /// @param groups a live view of the running groups
     Rewinder(
@@ -105,26 +140,19 @@ final class Rewinder implements LateSamples {
         this.statuses = around.replication().open(new RewindStatusSchema(), loop);
         Supplier<Duration> maxSettle = () -> context.settings().operation().maxSettle();
         this.settle = new Settle(loop, context.timing().settling(), maxSettle);
-        this.lagged = new LaggedSeries(loop, maxSettle);
-        this.arrivals = new Arrivals(loop, settle, lagged, this::checkSoon);
-        this.wait = new BacklogWait(loop, timing);
-        this.queue = new RewindQueue(groups, this::onMarked);
+        this.arrivals = new Arrivals(loop, settle, timing, maxSettle, this::checkSoon);
+        this.queue =
+                new RewindQueue(groups, team -> lanes.computeIfAbsent(team, Lane::new).marked());
+        this.isolation = new Isolation(context, cluster, arrivals::lastReceived, this::markAll);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
-        this.rejoinWait = new Deadline(loop, timing.rejoinWait());
         this.resumesAt = loop.monotonicNanos();
-        this.roundEndedAt = resumesAt;
         cluster.watch(() -> loop.surely(this::onMembersChanged));
     }
 
     /// Call it when the groups have been replaced, and before the new ones start.
     void rulesLoaded() {
         queue.rulesLoaded();
-        arrivals.separate(
-                queue.index().all().stream()
-                        .flatMap(entry -> entry.rule().scope().stream())
-                        .distinct()
-                        .toList());
-        lagged.watch(queue.index().readMetrics());
+        arrivals.watch(queue.index().readMetrics());
         context.expressions().watch(arrivals);
         if (!started && !queue.index().all().isEmpty()) {
             started = true;
@@ -169,10 +197,7 @@ final class Rewinder implements LateSamples {
     /// Marks the rules that late samples affect. A group calls it before it moves on to a new time,
     /// which has then seen them.
     void noticeLateSamples() {
-        arrivals.drain((origin, range) -> {
-            queue.late(origin, range);
-            backlogQueued |= wait.isRunning();
-        });
+        arrivals.drain().forEach(queue::late);
     }
 
     void recorded(RuleGroup group, Instant slot) {
@@ -187,7 +212,6 @@ final class Rewinder implements LateSamples {
                         .filter(_ -> status.updatedAt().isAfter(reach))
                         .ifPresent(unfinished::add));
         queue.acquired(group, Collections.min(unfinished));
-        takeoverQueued |= group.alertingRules().stream().map(Rule::key).anyMatch(queue::contains);
     }
 
     @Override
@@ -196,25 +220,26 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public Predicate<Labels> lagged(Rule rule) {
-        return lagged.since(rule.state().lastRewindBegan());
-    }
-
-    @Override
     public boolean awaitsRewind(Rule rule) {
         noticeLateSamples();
-        return queue.contains(rule.key())
-                || round.filter(running -> running.contains(rule.key())).isPresent();
+        return queue.contains(rule.key()) || isRunning(rule.key());
     }
 
-    @Override
-    public boolean awaitsBacklog(Rule rule) {
-        return awaitsRewind(rule) && (backlogQueued || backlogInRound);
+    private boolean isRunning(String ruleKey) {
+        return rounds().anyMatch(round -> round.contains(ruleKey));
     }
 
-    @Override
-    public void rewind(Rule rule, Instant from) {
+    private Stream<RewindRound> rounds() {
+        return lanes.values().stream().flatMap(lane -> lane.round.stream());
+    }
+
+    /// Asks for a rule's evaluations from this time on to be repeated.
+    void rewind(Rule rule, Instant from) {
         queue.mark(rule.key(), from);
+    }
+
+    private void markAll(Instant from) {
+        queue.index().all().forEach(entry -> rewind(entry.rule(), from));
     }
 
     @Override
@@ -223,39 +248,26 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public boolean isCutOffSince(Instant time) {
-        Instant received = arrivals.lastReceived();
-        return !cluster.isInMajority()
-                && (received.isBefore(time) || received.isBefore(majorityLostAt));
-    }
-
-    /// Whether rewinds wait because this member is cut off. They would date what its old samples
-    /// show at the present, and so override what the majority has seen since.
-    boolean isSuspended() {
-        onMembersChanged();
-        return isCutOffSince(Instant.MIN)
-                && loop.now().isBefore(majorityLostAt.plus(context.timing().isolationHold()));
+    public Optional<Instant> lastInMinority() {
+        return isolation.lastInMinority();
     }
 
     @Override
-    public boolean hasJustRejoined() {
-        onMembersChanged();
-        return rejoinWait.isPending();
+    public Optional<Instant> cutOffSince() {
+        return isolation.cutOffSince();
+    }
+
+    boolean hasJustRejoined() {
+        return isolation.hasJustRejoined();
     }
 
     private void onMembersChanged() {
-        boolean now = cluster.isInMajority();
-        if (inMajority && !now) {
-            majorityLostAt = loop.now();
-        } else if (now && !inMajority) {
-            rejoinWait.restart();
+        isolation.update();
+        long since = loop.now().minus(context.timing().senderSilence()).toEpochMilli();
+        // The second sweep finds what arrived late while the settle time was adapting.
+        for (Duration wait : List.of(timing.rejoinWait(), timing.currentAge())) {
+            loop.after(wait, () -> arrivals.backlogs().sweepAfterFault(since));
         }
-        inMajority = now;
-    }
-
-    private void onMarked(Instant from) {
-        wait.marked(from);
-        checkSoon();
     }
 
     private void checkSoon() {
@@ -271,80 +283,76 @@ final class Rewinder implements LateSamples {
             return;
         }
         noticeLateSamples();
-        Instant oldest = oldestPending();
-        if (oldest.isBefore(
+        Instant pending = oldestPending();
+        if (pending.isBefore(
                 statuses.get(context.self()).flatMap(RewindStatus::pending).orElse(Instant.MAX))) {
-            publish(oldest);
+            publish(pending);
         }
-        if (round.isEmpty() && isDue()) {
-            startRound();
+        List<Lane> due = lanes.values().stream().filter(Lane::isDue).toList();
+        if (lanes.isEmpty() || !due.isEmpty()) {
+            arrivals.backlogs().sweep();
+            noticeLateSamples();
+            due.forEach(Lane::start);
         }
-        oldest = oldestPending();
+        lanes.values()
+                .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
+        Instant oldest = oldestMarked();
         metrics.lag(
                 oldest.isBefore(loop.now()) ? Duration.between(oldest, loop.now()) : Duration.ZERO);
-        if (oldest.isBefore(Instant.MAX)) {
+        if (!lanes.isEmpty()) {
             checkSoon();
         }
     }
 
+    /// Runs a step of a rewind off the loop, after those that were asked for before.
+    private void step(Runnable step) {
+        steps.add(step);
+        if (steps.size() == 1) {
+            runStep();
+        }
+    }
+
+    private void runStep() {
+        Runnable step = steps.element();
+        context.io()
+                .execute(() -> {
+                    try {
+                        step.run();
+                    } finally {
+                        loop.surely(() -> {
+                            steps.remove();
+                            if (!steps.isEmpty()) {
+                                runStep();
+                            }
+                        });
+                    }
+                });
+    }
+
+    private Instant oldestMarked() {
+        return Stream.concat(rounds().map(RewindRound::oldest), Stream.of(queue.oldest()))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /// With the backlogs that are still arriving, of which a new process would see only the rest.
     private Instant oldestPending() {
-        return round.map(RewindRound::oldest)
-                .filter(queue.oldest()::isAfter)
-                .orElse(queue.oldest());
-    }
-
-    /// Whether the backlog has arrived and all groups can take part, or waiting has taken as long
-    /// as the samples were late.
-    private boolean isDue() {
-        if (!wait.isRunning() || (isPausing() && !takeoverQueued)) {
-            return false;
-        }
-        return wait.hasTimedOut(queue.oldest())
-                || (wait.hasArrived() && queue.groups().noneMatch(GroupScheduler::isResuming));
-    }
-
-    /// The pause is at least as long as the last round took, so rewinds use at most half a core. It
-    /// is longer only between two rounds that both cover a long time.
-    private boolean isPausing() {
-        Duration next = Duration.between(queue.oldest(), loop.now());
-        Duration share = Collections.min(List.of(roundCovered, next)).dividedBy(PAUSE_DIVISOR);
-        Duration pause = Collections.min(List.of(share, timing.maxPause()));
-        return loop.monotonicNanos() - roundEndedAt
-                < Collections.max(List.of(roundTook, pause)).toNanos();
-    }
-
-    private void startRound() {
-        long start = loop.monotonicNanos();
-        Duration covered = Duration.between(queue.oldest(), loop.now());
-        boolean backlog = backlogQueued;
-        wait.end();
-        var planned = new RewindRound(context, queue, metrics, () -> onRoundEnd(start, covered));
-        boolean hasWork = planned.plan(this);
-        backlogQueued &= wait.isRunning();
-        takeoverQueued &= wait.isRunning();
-        if (hasWork) {
-            round = Optional.of(planned);
-            backlogInRound = backlog;
-            recentlyRewound = Collections.min(List.of(recentlyRewound, planned.oldest()));
-            planned.advance();
-        }
-    }
-
-    private void onRoundEnd(long start, Duration covered) {
-        roundCovered = round.orElseThrow().wasInterrupted() ? Duration.ZERO : covered;
-        round = Optional.empty();
-        backlogInRound = false;
-        roundEndedAt = loop.monotonicNanos();
-        roundTook = Duration.ofNanos(roundEndedAt - start);
-        metrics.rewound(roundTook);
-        checkSoon();
+        long arriving = arrivals.backlogs().oldestArriving();
+        return Collections.min(
+                List.of(
+                        oldestMarked(),
+                        arriving == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(arriving)));
     }
 
     /// Renews this member's status. A finished rewind stays in it until the next call, because its
     /// groups may have been handed over just before.
     void renew() {
         queue.age();
-        lagged.forgetBefore(loop.now().minus(timing.budget()));
+        arrivals.backlogs().forgetOld(loop.now().toEpochMilli());
+        isolation.alert(
+                queue.index().all().stream()
+                        .anyMatch(entry ->
+                                entry.rule().alertsOnPushedSamples() && !entry.group().isShadow()));
         if (!queue.index().all().isEmpty()) {
             publish(Collections.min(List.of(oldestPending(), recentlyRewound)));
         }

@@ -248,6 +248,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                         .toList());
         followMovedRules(
                 loaded.values().stream().flatMap(group -> group.rules().stream()).toList());
+        context.stored().rulesLoaded(loaded.values());
         var previous = new LinkedHashMap<>(groups);
         var starts = new ArrayList<Runnable>();
         groups.clear();
@@ -292,7 +293,6 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 rule.moveTo(successor);
             }
         }
-        context.stored().rulesLoaded(loaded);
     }
 
     /// @param starts receives what starts a new scheduler, to run when all groups are in place

@@ -1,20 +1,23 @@
 package tocsin.rules.internal.state;
 
 import tocsin.alert.Alert;
+import tocsin.labels.Labels;
 import tocsin.rules.AlertSink;
-import tocsin.rules.AlertState;
-import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.replicated.LedgerEntry;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The alerts that one evaluation or rewind of a rule sends, converted for the pipeline.
 public final class AlertBatch {
@@ -25,7 +28,9 @@ public final class AlertBatch {
     private final Instant validFrom;
     private final List<Alert> ended = new ArrayList<>();
     private final List<Alert> missed = new ArrayList<>();
+    private final List<Alert> overtaken = new ArrayList<>();
     private final List<Alert> current = new ArrayList<>();
+    private final List<Alert> held = new ArrayList<>();
 
     /// @param validFrom a firing alert expires four resends after this
     AlertBatch(RuleGroup group, Rule rule, RuleSettings settings, Instant validFrom) {
@@ -37,25 +42,38 @@ public final class AlertBatch {
         this.validFrom = validFrom;
     }
 
-    /// Adds the resolution of a notified incident that others of the same alert may follow.
-    void addEnded(RuleAlert alert, Instant updatedAt) {
-        ended.add(convert(alert, updatedAt));
-    }
-
-    /// Adds an incident that has ended without being sent.
-    void addMissed(RuleAlert alert, Instant updatedAt) {
-        missed.add(convert(alert, updatedAt));
-    }
-
-    /// Adds the current state of an alert.
-    public void add(RuleAlert alert, Instant updatedAt) {
-        current.add(convert(alert, updatedAt));
-    }
-
-    /// Adds a firing alert that the majority may know to have ended. Dated at its start, it is
-    /// older than whatever else is known about the incident.
-    void addKeptAlive(RuleAlert alert, Instant firedAt) {
-        add(alert, firedAt);
+    /// Adds a message for a ledger entry.
+    void add(
+            Labels labels,
+            Labels annotations,
+            Sender.Kind kind,
+            LedgerEntry entry,
+            Instant updatedAt) {
+        // With clock skew, a start or an end can be in the future.
+        Instant end =
+                entry.status() instanceof LedgerEntry.Closed closed
+                        ? earlier(closed.end(), updatedAt)
+                        : validFrom.plus(validity);
+        Instant start = earlier(entry.start(), earlier(end, updatedAt));
+        var alert =
+                new Alert(
+                        labels,
+                        annotations,
+                        start,
+                        end,
+                        updatedAt,
+                        settings.externalUrl() + rule.graphPath(),
+                        false);
+        switch (kind) {
+            case OPEN -> current.add(alert);
+            case RESOLVED -> ended.add(alert);
+            case MISSED -> missed.add(alert);
+            case OVERTAKEN -> overtaken.add(alert);
+            case NOTHING -> {}
+        }
+        if (entry.status() instanceof LedgerEntry.Held hold) {
+            held.add(alert.endingAt(earlier(hold.end(), updatedAt)));
+        }
     }
 
     /// Whether it comes from a group in shadow mode, and must not be sent.
@@ -65,15 +83,29 @@ public final class AlertBatch {
 
     /// The number of incidents that had ended without being sent.
     public int missed() {
-        return missed.size();
+        return missed.size() + overtaken.size();
     }
 
     /// Sends the incidents of each alert in their order. Alerts of different rules arrive together,
     /// so that none outruns one that inhibits it.
     public static void send(List<AlertBatch> batches, AlertSink sink) {
+        send(batches, batch -> batch.held, sink::held);
+        if (batches.stream().allMatch(batch -> batch.missed() == 0 && batch.endsNoCurrentAlert())) {
+            send(
+                    batches,
+                    batch -> Stream.concat(batch.ended.stream(), batch.current.stream()).toList(),
+                    sink::accept);
+            return;
+        }
         send(batches, batch -> batch.ended, sink::accept);
         send(batches, batch -> batch.missed, sink::acceptMissed);
+        send(batches, batch -> batch.overtaken, sink::acceptOvertaken);
         send(batches, batch -> batch.current, sink::accept);
+    }
+
+    private boolean endsNoCurrentAlert() {
+        Set<Labels> labels = ended.stream().map(Alert::labels).collect(Collectors.toSet());
+        return current.stream().noneMatch(alert -> labels.contains(alert.labels()));
     }
 
     private static void send(
@@ -87,31 +119,6 @@ public final class AlertBatch {
         }
     }
 
-    private Alert convert(RuleAlert alert, Instant updatedAt) {
-        return switch (alert.state().orElseThrow()) {
-            case AlertState.Pending _ ->
-                    throw new IllegalStateException("a pending alert is not sent");
-            case AlertState.Firing firing ->
-                    convert(
-                            alert,
-                            earlier(firing.firedAt(), updatedAt),
-                            validFrom.plus(validity),
-                            updatedAt);
-            case AlertState.Resolved resolved ->
-                    convert(
-                            alert,
-                            earlier(resolved.firedAt(), resolved.resolvedAt()),
-                            resolved.resolvedAt(),
-                            updatedAt);
-        };
-    }
-
-    private Alert convert(RuleAlert alert, Instant start, Instant end, Instant updatedAt) {
-        String link = settings.externalUrl() + rule.graphPath();
-        return new Alert(alert.labels(), alert.annotations(), start, end, updatedAt, link, false);
-    }
-
-    /// With clock skew, a start time can be in the future or after the end.
     private static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
     }

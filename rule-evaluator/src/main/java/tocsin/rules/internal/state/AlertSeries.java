@@ -2,6 +2,7 @@ package tocsin.rules.internal.state;
 
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
+import tocsin.rules.AlertState;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.SeriesName;
@@ -14,15 +15,16 @@ import java.util.Optional;
 final class AlertSeries {
     private AlertSeries() {}
 
-    /// Adds the samples of one alert after the evaluation at `at`, if it has any.
+    /// Adds the samples of one alert in a state, if it has any.
     static void add(
             RuleSpec.Alerting spec,
             Labels alert,
-            AlertFold fold,
-            Instant at,
+            Optional<AlertState> state,
             long sampleMillis,
             List<Sample> into) {
-        Optional<Instant> activeAt = fold.activeAt();
+        Optional<Instant> activeAt =
+                state.filter(known -> !(known instanceof AlertState.Resolved))
+                        .map(AlertState::activeAt);
         if (activeAt.isEmpty()) {
             return;
         }
@@ -35,7 +37,8 @@ final class AlertSeries {
                 new Sample(labels.build(), sampleMillis, (double) activeAt.get().getEpochSecond()));
         labels.set(Labels.METRIC_NAME, SeriesName.ALERTS);
         labels.set(
-                "alertstate", fold.isRecordedAsFiring(at, spec.holdFor()) ? "firing" : "pending");
+                "alertstate",
+                state.orElseThrow() instanceof AlertState.Firing ? "firing" : "pending");
         into.add(new Sample(labels.build(), sampleMillis, 1));
     }
 }

@@ -12,38 +12,34 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.replicated.AlertTimeline;
 import tocsin.rules.internal.replicated.AlertTimeline.Episode;
-import tocsin.rules.internal.replicated.AlertTimeline.Hold;
-import tocsin.rules.internal.replicated.AlertTimeline.Span;
+import tocsin.rules.internal.replicated.RuleAlerts;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// The fold of one alerting rule over past evaluations, apart from its replicated state. It starts
-/// from the state that the alerts' timelines give, and ends in a [Reconciliation]. Used by one
-/// thread at a time.
+/// from the state that the alerts' timelines give. Used by one thread at a time.
 public final class Refold {
     private final RuleGroup group;
     private final RuleSpec.Alerting spec;
     private final AlertState.Delays delays;
     private final Instant first;
     private final Map<Fingerprint, Track> tracks = new LinkedHashMap<>();
-    private final Map<Fingerprint, List<Span>> notified = new HashMap<>();
     private Instant last;
     private Optional<Instant> lastFired = Optional.empty();
 
     /// One alert that was active at some time in the fold.
     static final class Track {
         private AlertResult result;
-        private AlertFold fold = AlertFold.NONE;
+        private Optional<AlertState> state = Optional.empty();
         private final List<Episode> episodes = new ArrayList<>();
-        private final List<RuleAlert> resolved = new ArrayList<>();
+        private final Map<Instant, AlertResult> resultsByStart = new HashMap<>();
 
         private Track(AlertResult result) {
             this.result = result;
@@ -53,36 +49,14 @@ public final class Refold {
             return result;
         }
 
-        AlertFold fold() {
-            return fold;
-        }
-
         /// The episodes that have ended, oldest first.
         List<Episode> episodes() {
             return episodes;
         }
 
-        /// The incidents that have ended, oldest first.
-        List<RuleAlert> resolved() {
-            return resolved;
-        }
-
-        RuleAlert asAlert(Optional<AlertState> state, Instant at) {
-            return new RuleAlert(
-                    result.labels(),
-                    result.annotations(),
-                    result.value(),
-                    state,
-                    Optional.empty(),
-                    at);
-        }
-
-        private void advance(AlertFold next, Instant at) {
-            fold.endedBy(next, at).ifPresent(episodes::add);
-            if (fold.isResolvedBy(next)) {
-                resolved.add(asAlert(next.state(), at));
-            }
-            fold = next.state().orElse(null) instanceof AlertState.Resolved ? AlertFold.NONE : next;
+        /// The last result of each incident that has ended.
+        Map<Instant, AlertResult> resultsByStart() {
+            return resultsByStart;
         }
     }
 
@@ -96,111 +70,87 @@ public final class Refold {
 
     /// Gives an alert the state that it had before the first evaluation.
     void seed(RuleAlert stored, AlertTimeline timeline) {
-        var now = new AlertFold(stored.state(), timeline.holdOf(stored.state()));
-        var spans = new ArrayList<>(timeline.notified());
-        now.firedAt().ifPresent(firedAt -> spans.add(new Span(firedAt, Instant.MAX)));
-        notified.put(stored.labels().fingerprint(), spans);
-        var episodes = new ArrayList<>(timeline.episodes());
-        // An owner of an earlier release keeps no timeline. An incident that is in the timeline
-        // without an episode was withdrawn.
-        if (stored.state().orElse(null) instanceof AlertState.Resolved over
-                && spans.stream().noneMatch(new Span(over.firedAt(), over.resolvedAt())::overlaps)
-                && episodes.stream()
-                        .noneMatch(episode -> episode.endedAt().isAfter(over.activeAt()))) {
-            episodes.add(
-                    new Episode(over.activeAt(), Optional.of(over.firedAt()), over.resolvedAt()));
-        }
-        now.activeAt()
-                .ifPresent(start -> episodes.add(new Episode(start, now.firedAt(), Instant.MAX)));
-        AlertFold then = stateBefore(episodes, now);
-        if (then.state().isPresent()) {
-            track(new AlertResult(stored.labels(), stored.annotations(), stored.value())).fold =
+        Optional<AlertState> then =
+                timeline.episodes().stream()
+                        .filter(episode ->
+                                episode.activeAt().isBefore(first)
+                                        && !episode.endedAt().isBefore(first))
+                        .findFirst()
+                        .map(episode ->
+                                during(
+                                        episode.activeAt(),
+                                        episode.firedAt(),
+                                        Optional.of(keptSince(episode.endedAt()))))
+                        .or(() ->
+                                stored.state()
+                                        .filter(state -> state.activeAt().isBefore(first))
+                                        .flatMap(this::before));
+        if (then.isPresent()) {
+            track(new AlertResult(stored.labels(), stored.annotations(), stored.value())).state =
                     then;
         }
     }
 
-    private AlertFold stateBefore(List<Episode> episodes, AlertFold now) {
-        Instant previousEnd = first;
-        for (Episode episode : episodes) {
-            if (episode.endedAt().isBefore(first)) {
-                previousEnd = episode.endedAt();
-            } else if (episode.activeAt().isBefore(first)) {
-                return AlertFold.of(during(episode, now));
-            } else if (episode.firedAt().filter(first::isAfter).isPresent()) {
-                Instant firedAt = episode.firedAt().get();
-                return new AlertFold(
-                        Optional.of(new Firing(firedAt, firedAt, Optional.empty())),
-                        Optional.of(new Hold(previousEnd, previousEnd, Optional.empty())));
-            }
-        }
-        return now.hold()
-                .filter(hold -> hold.since().isBefore(first))
-                .map(hold ->
-                        new AlertFold(
-                                now.state(),
-                                Optional.of(
-                                        new Hold(hold.since(), hold.began(), Optional.empty()))))
-                .orElse(AlertFold.NONE);
+    /// An owner of a release before 0.3.0 keeps no timeline, so a resolved state counts too.
+    private Optional<AlertState> before(AlertState now) {
+        return switch (now) {
+            case Pending pending -> Optional.of(pending);
+            case Firing firing ->
+                    Optional.of(
+                            during(
+                                    firing.activeAt(),
+                                    Optional.of(firing.firedAt()),
+                                    firing.keptSince()));
+            case AlertState.Resolved over ->
+                    Optional.of(
+                                    during(
+                                            over.activeAt(),
+                                            Optional.of(over.firedAt()),
+                                            Optional.of(keptSince(over.resolvedAt()))))
+                            .filter(_ -> !over.resolvedAt().isBefore(first));
+        };
     }
 
-    private AlertState during(Episode episode, AlertFold now) {
-        Instant firedAt = episode.firedAt().orElse(Instant.MAX);
-        if (!firedAt.isBefore(first)) {
-            return new Pending(episode.activeAt());
-        }
-        Optional<Instant> keptSince =
-                episode.endedAt().equals(Instant.MAX)
-                        ? now.state().flatMap(AlertState::delayedSince)
-                        : Optional.of(
-                                episode.endedAt()
-                                        .minus(group.wholeIntervals(spec.keepFiringFor())));
-        return new Firing(episode.activeAt(), firedAt, keptSince.filter(first::isAfter));
+    private Instant keptSince(Instant end) {
+        return end.minus(group.wholeIntervals(spec.keepFiringFor()));
+    }
+
+    private AlertState during(
+            Instant activeAt, Optional<Instant> firedAt, Optional<Instant> keptSince) {
+        return firedAt.filter(first::isAfter)
+                .<AlertState>map(at -> new Firing(activeAt, at, keptSince.filter(first::isAfter)))
+                .orElse(new Pending(activeAt));
     }
 
     private Track track(AlertResult result) {
         return tracks.computeIfAbsent(result.labels().fingerprint(), _ -> new Track(result));
     }
 
-    /// The active alerts, each with the sample time from which its input matters.
-    public Map<Labels, Long> active(Instant at) {
-        var active = new HashMap<Labels, Long>();
-        for (Track track : tracks.values()) {
-            if (track.fold.state().isPresent()) {
-                active.put(track.result.labels(), group.sampleMillis(track.fold.absentSince(at)));
-            }
-        }
-        return active;
-    }
-
-    /// Applies the next evaluation. A hold does not end with time here: the rest of the backlog may
-    /// still come, so the current evaluations decide that.
+    /// Applies the next evaluation.
     ///
     /// @return its samples of `ALERTS` and `ALERTS_FOR_STATE`
     /// @throws EvaluationException if the active alerts exceed the group's limit
-    public List<Sample> step(
-            Instant at, List<AlertResult> results, OverdueInputs inputs, Duration tolerance)
-            throws EvaluationException {
-        var absent = new LinkedHashMap<>(tracks);
+    public List<Sample> step(Instant at, List<AlertResult> results) throws EvaluationException {
+        var present = new HashSet<Track>();
         for (AlertResult result : results) {
-            absent.remove(result.labels().fingerprint());
             Track track = track(result);
-            if (track.fold.hold().isPresent() && !bridges(track, at, tolerance)) {
-                track.advance(track.fold.released(), at);
-            }
             track.result = result;
-            track.advance(track.fold.present(at, delays), at);
-        }
-        for (Track track : absent.values()) {
-            boolean overdue =
-                    tolerance.isPositive() && !inputs.complete().contains(track.result.labels());
-            track.advance(track.fold.absent(at, last, at, delays, _ -> overdue), at);
+            present.add(track);
         }
         last = at;
         var samples = new ArrayList<Sample>();
         for (Track track : tracks.values()) {
-            AlertSeries.add(
-                    spec, track.result.labels(), track.fold, at, group.sampleMillis(at), samples);
-            if (track.fold.firedAt().isPresent()) {
+            Optional<AlertState> next =
+                    AlertState.next(track.state, present.contains(track), at, delays);
+            Episode.between(track.state, next, at)
+                    .ifPresent(ended -> {
+                        track.episodes.add(ended);
+                        ended.firedAt()
+                                .ifPresent(start -> track.resultsByStart.put(start, track.result));
+                    });
+            track.state = next;
+            AlertSeries.add(spec, track.result.labels(), next, group.sampleMillis(at), samples);
+            if (next.orElse(null) instanceof Firing) {
                 lastFired = Optional.of(at);
             }
         }
@@ -211,35 +161,51 @@ public final class Refold {
         return samples;
     }
 
-    /// Whether a held incident goes on when its alert returns. If the receivers know the incident,
-    /// it does unless they have heard of its end. Otherwise it does within the tolerance.
-    private boolean bridges(Track track, Instant at, Duration tolerance) {
-        Instant since = track.fold.hold().orElseThrow().since();
-        Optional<Span> incident = track.fold.firedAt().map(firedAt -> new Span(firedAt, since));
-        if (incident.isEmpty()) {
-            return false;
+    /// The alerts that the last step has resolved, each with the sample time from which its input
+    /// matters.
+    public Map<Labels, Long> justResolved() {
+        var resolved = new HashMap<Labels, Long>();
+        for (Track track : tracks.values()) {
+            if (track.state.orElse(null) instanceof AlertState.Resolved over
+                    && over.resolvedAt().equals(last)) {
+                resolved.put(track.result.labels(), group.sampleMillis(keptSince(last)));
+            }
         }
-        return notified.getOrDefault(track.result.labels().fingerprint(), List.of()).stream()
-                .filter(incident.get()::overlaps)
-                .map(Span::end)
-                .max(Comparator.naturalOrder())
-                .orElse(since.plus(tolerance).plusMillis(1))
-                .isAfter(at);
+        return resolved;
     }
 
-    /// The state of an alert that has returned to a held incident, had it not continued that.
-    AlertFold onItsOwn(Firing continued) {
-        Instant activeAt = continued.activeAt();
-        Instant firedAt = activeAt.plus(group.wholeIntervals(spec.holdFor()));
-        return AlertFold.of(
-                firedAt.isAfter(last)
-                        ? new Pending(activeAt)
-                        : new Firing(activeAt, firedAt, continued.keptSince()));
+    /// The state of an alert after the fold. It was active in the fold, or is stored.
+    RuleAlert outcome(Fingerprint id, Optional<RuleAlert> stored) {
+        Instant at = last.plusMillis(1);
+        Track track = tracks.get(id);
+        if (track == null) {
+            RuleAlert alert = stored.orElseThrow();
+            return RuleAlerts.evaluated(
+                    alert,
+                    alert.state()
+                            .filter(state ->
+                                    state instanceof AlertState.Resolved over
+                                            && over.resolvedAt().isBefore(first)),
+                    at);
+        }
+        // Peers that know an earlier start restore it against a first timer, which is dated at its
+        // start, but not against a corrected one.
+        if (stored.isEmpty() && track.state.orElse(null) instanceof Pending pending) {
+            at = pending.activeAt();
+        }
+        AlertResult result = track.result;
+        return new RuleAlert(
+                result.labels(),
+                result.annotations(),
+                result.value(),
+                track.state,
+                stored.flatMap(RuleAlert::lastSentAt),
+                at);
     }
 
     /// The number of alerts and ended incidents that it keeps in memory.
     public long size() {
-        return tracks.values().stream().mapToLong(track -> 1L + track.resolved.size()).sum();
+        return tracks.values().stream().mapToLong(track -> 1L + track.resultsByStart.size()).sum();
     }
 
     /// The last evaluation at which an alert was firing.

@@ -15,6 +15,8 @@ import tocsin.rules.RuleAlertKey;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.internal.replicated.AlertTimeline;
+import tocsin.rules.internal.replicated.LedgerEntry;
+import tocsin.rules.internal.replicated.LedgerSchema;
 
 import java.util.List;
 
@@ -24,7 +26,7 @@ public final class RuleMemory {
     /// An alert in the replicated map and its index, and the label sets of its two series.
     private static final int STATE_BYTES = 600;
 
-    /// A timeline in the replicated map and its index, and each period in it.
+    /// A timeline or ledger entry in its map and index, and each period of a timeline.
     private static final long TIMELINE_BYTES = 400;
 
     private static final long EPISODE_BYTES = 100;
@@ -62,6 +64,15 @@ public final class RuleMemory {
                         TIMELINES,
                         after.map(RuleMemory::size).orElse(0L)
                                 - before.map(RuleMemory::size).orElse(0L)));
+    }
+
+    /// Accounts for the current and future entries of the ledger.
+    public void trackLedger(ReplicatedMap<LedgerSchema.Key, LedgerEntry> map) {
+        map.forEach((_, _) -> state.add(TIMELINES, TIMELINE_BYTES));
+        map.watch((_, before, after) ->
+                state.add(
+                        TIMELINES,
+                        TIMELINE_BYTES * (after.stream().count() - before.stream().count())));
     }
 
     private static long size(AlertTimeline timeline) {

@@ -9,30 +9,36 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
-import tocsin.rules.internal.replicated.AlertTimeline;
 import tocsin.rules.internal.replicated.AlertTimelines;
+import tocsin.rules.internal.replicated.Ledger;
+import tocsin.rules.internal.replicated.LedgerEntry;
 import tocsin.rules.internal.replicated.RuleAlerts;
 import tocsin.rules.internal.replicated.RuleStates;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads, moves and repairs the replicated alerts of rules between evaluations. Confined to the
 /// rules loop.
 public final class StoredAlerts {
     private final RuleStates states;
     private final AlertTimelines timelines;
+    private final Ledger ledger;
     private Set<String> loadedKeys = Set.of();
+    private List<RuleGroup> loadedGroups = List.of();
 
-    public StoredAlerts(RuleStates states, AlertTimelines timelines) {
+    public StoredAlerts(RuleStates states, AlertTimelines timelines, Ledger ledger) {
+        this.ledger = ledger;
         this.states = states;
         this.timelines = timelines;
     }
@@ -42,73 +48,72 @@ public final class StoredAlerts {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
     }
 
-    /// The pending and firing alerts, each with the sample time from which its input matters.
-    public Map<Labels, Long> activeSince(RuleGroup group, Rule rule, Instant slot) {
-        var active = new HashMap<Labels, Long>();
-        for (RuleAlert alert : active(rule.key())) {
-            active.put(
-                    alert.labels(), group.sampleMillis(fold(rule.key(), alert).absentSince(slot)));
+    /// The alerts that are open at their receivers, each with the sample time from which its input
+    /// matters.
+    public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
+        var open = new HashMap<Labels, Long>();
+        for (Fingerprint id : ledger.open(rule.key())) {
+            states.get(rule.key(), id)
+                    .ifPresent(alert -> {
+                        Optional<Instant> kept =
+                                alert.state()
+                                        .filter(AlertState.Firing.class::isInstance)
+                                        .flatMap(AlertState::delayedSince);
+                        Instant since = heldSince(rule.key(), id).or(() -> kept).orElse(slot);
+                        open.put(alert.labels(), group.sampleMillis(since));
+                    });
         }
-        return active;
+        return open;
     }
 
-    /// Selects the alerts that would be sent for the first time if they were in the result of the
-    /// evaluation at `slot`.
-    public Predicate<Labels> aboutToFire(Rule rule, Duration holdFor, Instant slot) {
-        Map<Fingerprint, RuleAlert> known = states.of(rule.key());
-        return labels -> {
-            RuleAlert alert = known.get(labels.fingerprint());
-            if (alert == null || !RuleAlerts.isActive(alert)) {
-                return holdFor.isZero();
-            }
-            return RuleAlerts.isFiring(alert)
-                    ? alert.lastSentAt().isEmpty()
-                    : !alert.state().orElseThrow().activeAt().plus(holdFor).isAfter(slot);
-        };
+    private Optional<Instant> heldSince(String rule, Fingerprint alert) {
+        return ledger.of(rule, alert).stream()
+                .flatMap(entry ->
+                        entry.status() instanceof LedgerEntry.Held held
+                                ? Stream.of(held.end())
+                                : Stream.empty())
+                .findFirst();
     }
 
-    private AlertFold fold(String ruleKey, RuleAlert alert) {
-        return new AlertFold(
-                alert.state(),
-                timelines.get(ruleKey, alert.labels().fingerprint()).holdOf(alert.state()));
+    /// Whether the resolution of any alert of a rule is held.
+    public boolean holds(Rule rule) {
+        return ledger.open(rule.key()).stream()
+                .anyMatch(alert -> heldSince(rule.key(), alert).isPresent());
     }
 
     /// The alerts that are held, or whose last incident a rewind has started or ended.
     public List<LateAlert> late(String ruleKey) {
         var late = new ArrayList<LateAlert>();
-        timelines
-                .of(ruleKey)
-                .forEach((fingerprint, timeline) ->
-                        states.get(ruleKey, fingerprint)
-                                .flatMap(alert -> late(alert, timeline))
-                                .ifPresent(late::add));
+        for (Fingerprint id : ledger.alerts(ruleKey)) {
+            states.get(ruleKey, id)
+                    .flatMap(alert -> late(alert.labels(), ledger.of(ruleKey, id).getLast()))
+                    .ifPresent(late::add);
+        }
         return late;
     }
 
-    private static Optional<LateAlert> late(RuleAlert alert, AlertTimeline timeline) {
-        Instant lastStart = alert.state().map(AlertState::activeAt).orElse(Instant.MIN);
-        return timeline.holdOf(alert.state())
-                .filter(hold -> hold.returnedAt().isEmpty())
-                .map(hold -> new LateAlert(alert.labels(), LateAlert.Effect.HELD, hold.since()))
-                .or(() ->
-                        timeline.correction()
-                                .filter(correction -> !lastStart.isAfter(correction.at()))
-                                .map(correction ->
-                                        new LateAlert(
-                                                alert.labels(),
-                                                correction.effect(),
-                                                correction.at())));
+    private static Optional<LateAlert> late(Labels alert, LedgerEntry last) {
+        return switch (last.status()) {
+            case LedgerEntry.Held held ->
+                    Optional.of(new LateAlert(alert, LateAlert.Effect.HELD, held.end()));
+            case LedgerEntry.Closed closed when closed.withdrawn() ->
+                    Optional.of(new LateAlert(alert, LateAlert.Effect.WITHDRAWN, last.updatedAt()));
+            default ->
+                    Optional.of(
+                                    new LateAlert(
+                                            alert, LateAlert.Effect.FROM_BACKLOG, last.openedAt()))
+                            .filter(_ -> last.fromBacklog());
+        };
     }
 
     /// The `ALERTS` and `ALERTS_FOR_STATE` series that a rule had before an evaluation.
-    public List<Labels> series(RuleGroup group, Rule rule, Tick tick) {
+    public List<Labels> series(Rule rule, Tick tick) {
         var samples = new ArrayList<Sample>();
         if (rule.spec() instanceof RuleSpec.Alerting spec) {
-            Instant previous = tick.slot().minus(group.interval());
+
             for (RuleAlert alert : active(rule.key())) {
                 if (!tick.isPast() || !states.isAhead(alert, tick.slot())) {
-                    AlertSeries.add(
-                            spec, alert.labels(), fold(rule.key(), alert), previous, 0, samples);
+                    AlertSeries.add(spec, alert.labels(), alert.state(), 0, samples);
                 }
             }
         }
@@ -126,6 +131,7 @@ public final class StoredAlerts {
                 states.put(rule.key(), alert);
             }
         }
+        adoptReleased(rule);
     }
 
     /// Drops the alerts of a rule that have not been evaluated since `cutoff`.
@@ -133,28 +139,50 @@ public final class StoredAlerts {
         for (RuleAlert alert : states.of(rule.key()).values()) {
             if (alert.evaluatedAt().isBefore(cutoff)) {
                 states.put(rule.key(), RuleAlerts.evaluated(alert, Optional.empty(), cutoff));
+                ledger.abandon(rule.key(), alert.labels().fingerprint(), cutoff);
             }
         }
     }
 
     /// Replaces the alerts of a rule with those that it has in another group.
     public void copyState(String fromGroup, Rule rule, Instant at) {
-        forget(rule, at);
-        timelines
-                .of(rule.keyIn(fromGroup))
-                .forEach((alert, timeline) -> timelines.put(rule.key(), alert, timeline));
-        for (RuleAlert alert : states.of(rule.keyIn(fromGroup)).values()) {
-            states.put(rule.key(), RuleAlerts.evaluated(alert, alert.state(), at));
+        String from = rule.keyIn(fromGroup);
+        for (RuleAlert alert : states.of(rule.key()).values()) {
+            if (alert.evaluatedAt().isBefore(at)) {
+                states.put(rule.key(), RuleAlerts.evaluated(alert, Optional.empty(), at));
+            }
+        }
+        timelines.of(from).forEach((alert, timeline) -> timelines.put(rule.key(), alert, timeline));
+        var alerts = new LinkedHashSet<>(states.of(from).keySet());
+        alerts.addAll(ledger.alerts(from));
+        for (Fingerprint id : alerts) {
+            ledger.of(from, id).forEach(entry -> ledger.put(rule.key(), id, entry));
+            states.get(from, id)
+                    .ifPresent(alert ->
+                            states.putRewound(
+                                    rule.key(), RuleAlerts.evaluated(alert, alert.state(), at)));
         }
     }
 
-    /// Ends the holds that began while this member was cut off, since another continues the rule.
-    public void disown(Rule rule) {
-        timelines.dropLocalChanges(rule.key());
+    /// Continues the alerts of an owner of an earlier release.
+    public void adoptReleased(Rule rule) {
+        if (rule.spec() instanceof RuleSpec.Alerting spec) {
+            ReleasedState.adopt(rule, spec, states, timelines, ledger);
+        }
     }
 
-    public void rulesLoaded(List<Rule> rules) {
-        loadedKeys = rules.stream().map(Rule::key).collect(Collectors.toSet());
+    /// The other groups that get the same results as this one, as while it is being renamed.
+    public Stream<String> twinsOf(RuleGroup group) {
+        return loadedGroups.stream().filter(group::isTwinOf).map(RuleGroup::key);
+    }
+
+    public void rulesLoaded(Collection<RuleGroup> groups) {
+        loadedGroups = List.copyOf(groups);
+        loadedKeys =
+                groups.stream()
+                        .flatMap(group -> group.rules().stream())
+                        .map(Rule::key)
+                        .collect(Collectors.toSet());
     }
 
     /// The groups that have alerts of this rule, but do not contain the rule on this member.

@@ -12,8 +12,10 @@ import java.time.Duration;
 ///   current one. Raising it delays current alerts; lowering it skips more evaluations
 /// @param renameGap for how long a renamed group finds its state. Raising it lets a new group adopt
 ///   the alerts of one that was deleted
-/// @param isolationHold how long a member without peers and senders holds its alerts. Raising it
+/// @param isolationHold how long a member without peers and senders keeps its alerts. Raising it
 ///   delays resolutions after a real outage; lowering it resolves incidents that go on
+/// @param senderSilence how long a member without a majority gets no sample before it counts as cut
+///   off. Raising it lets more alerts on absence fire; lowering it skips more evaluations
 /// @param reportedWait how long a rule waits for its team's other rules before the team's limit
 ///   counts as reached. Lowering it raises an alert about rules that merely coincide
 public record RuleTiming(
@@ -22,6 +24,7 @@ public record RuleTiming(
         Duration catchUpBudget,
         Duration renameGap,
         Duration isolationHold,
+        Duration senderSilence,
         Duration reportedWait,
         Ownership ownership,
         Settling settling,
@@ -33,6 +36,7 @@ public record RuleTiming(
                     /* catchUpBudget= */ Duration.ofMinutes(1),
                     /* renameGap= */ Duration.ofHours(1),
                     /* isolationHold= */ Duration.ofHours(1),
+                    /* senderSilence= */ Duration.ofMinutes(1),
                     /* reportedWait= */ Duration.ofSeconds(5),
                     new Ownership(
                             /* syncTimeout= */ Duration.ofSeconds(3),
@@ -49,9 +53,8 @@ public record RuleTiming(
                     new Rewinding(
                             /* checkInterval= */ Duration.ofMillis(100),
                             /* quiet= */ Duration.ofSeconds(1),
-                            /* minWait= */ Duration.ofSeconds(10),
-                            /* maxWait= */ Duration.ofMinutes(2),
-                            /* maxPause= */ Duration.ofSeconds(30),
+                            /* maxWait= */ Duration.ofSeconds(10),
+                            /* currentAge= */ Duration.ofSeconds(30),
                             /* rejoinWait= */ Duration.ofSeconds(5),
                             /* budget= */ Duration.ofMinutes(10),
                             /* reach= */ Duration.ofHours(4)));
@@ -95,11 +98,10 @@ public record RuleTiming(
     ///   within this time of a backlog's arrival can lose its rewind
     /// @param quiet a backlog has arrived when no late sample has come for this long. Raising it
     ///   delays its pages; lowering it evaluates more partial backlogs
-    /// @param minWait while late samples keep coming, a rewind waits as long as those within this
-    ///   time were late, but at least this. Lowering it costs CPU for a sender that always lags
-    /// @param maxWait and at most this. Raising it delays the pages of a sender that always lags
-    /// @param maxPause the pause between two rewinds is a quarter of the time that the shorter one
-    ///   covers, up to this. Lowering it costs CPU; raising it delays the next backlog
+    /// @param maxWait how long a rewind waits while late samples keep coming. Raising it delays
+    ///   pages; lowering it costs CPU while several senders catch up
+    /// @param currentAge a series is current when its samples are at most two of its intervals old,
+    ///   and at most this. Raising it rewinds for exporters whose timestamps are always old
     /// @param rejoinWait how long a member that has regained the majority expects its peers'
     ///   samples to take. Raising it delays resolutions; lowering it judges alerts on old samples
     /// @param budget after this long, a rewind skips to the present. Raising it delays later
@@ -108,9 +110,8 @@ public record RuleTiming(
     public record Rewinding(
             Duration checkInterval,
             Duration quiet,
-            Duration minWait,
             Duration maxWait,
-            Duration maxPause,
+            Duration currentAge,
             Duration rejoinWait,
             Duration budget,
             Duration reach) {}

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A group's evaluation times. A hash of its file and name sets the offset within the interval,
 /// exactly as in Prometheus.
@@ -21,6 +22,12 @@ public record Slots(long offsetNanos, Duration interval) {
     public static Slots of(String file, String group, Duration interval) {
         long hash = hash(Labels.of("file", file, "name", group));
         return new Slots(Long.remainderUnsigned(hash, interval.toNanos()), interval);
+    }
+
+    /// The times of a group whose `phase`, if present, replaces the hash.
+    public static Slots of(String file, String group, Optional<Duration> phase, Duration interval) {
+        return phase.map(offset -> new Slots(offset.toNanos() % interval.toNanos(), interval))
+                .orElseGet(() -> of(file, group, interval));
     }
 
     /// The last evaluation time at or before `at`.

@@ -1,0 +1,61 @@
+package tocsin.rules.internal.replicated;
+
+import tocsin.rules.RuleAlert;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
+
+import java.time.Instant;
+
+/// One incident of an alert, as its receivers know it. It is opened once and closed once.
+///
+/// @param id the start with which it was first sent
+/// @param start its start, which a rewind can move back
+/// @param openedAt when it was first sent
+/// @param fromBacklog whether a rewind found it
+/// @param updatedAt the update time of the message that gave it its status
+public record LedgerEntry(
+        Instant id,
+        Instant start,
+        Instant openedAt,
+        boolean fromBacklog,
+        Status status,
+        Instant updatedAt) {
+    /// What the receivers were last sent.
+    public sealed interface Status {}
+
+    public record Open() implements Status {}
+
+    /// The fold has ended the incident at `end`, and its resolution waits until `until` at most.
+    public record Held(Instant end, Instant until) implements Status {}
+
+    /// Its resolution was sent.
+    ///
+    /// @param withdrawn whether a rewind showed that the alert never fired
+    public record Closed(Instant end, boolean withdrawn) implements Status {}
+
+    public static LedgerEntry of(Instant start, Status status, Instant at) {
+        return new LedgerEntry(start, start, at, false, status, at);
+    }
+
+    public LedgerEntry with(Status next, Instant at) {
+        return new LedgerEntry(id, start, openedAt, fromBacklog, next, at);
+    }
+
+    public LedgerEntry startingAt(Instant earlier) {
+        return new LedgerEntry(id, earlier, openedAt, fromBacklog, status, updatedAt);
+    }
+
+    /// The update time of the last message that was based on a majority's samples, or changed it.
+    public Instant lastConfirmed(RuleAlert alert) {
+        return alert.lastSentAt().filter(updatedAt::isBefore).orElse(updatedAt);
+    }
+
+    /// Whether it is firing for its receivers.
+    public boolean isOpen() {
+        return !(status instanceof Closed);
+    }
+
+    public boolean overlaps(Span incident) {
+        return start.isBefore(incident.end())
+                && !(status instanceof Closed closed && !incident.start().isBefore(closed.end()));
+    }
+}

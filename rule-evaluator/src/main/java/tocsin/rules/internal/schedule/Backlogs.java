@@ -1,0 +1,234 @@
+package tocsin.rules.internal.schedule;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.labels.Labels;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Tells the backlogs of senders from old timestamps and jitter. Times are in epoch milliseconds.
+/// Thread-safe.
+///
+/// A *run* of a series begins with a sample that an evaluation has missed, and ends when current
+/// samples arrive in real time. It is a backlog once the age of its samples on arrival has fallen
+/// by more than two of its intervals. A backlog is due for a rewind when its series is current.
+final class Backlogs {
+    /// About 30 MiB, since the labels are the store's. Further series share a run by their name.
+    private static final int MAX_SERIES = 200_000;
+
+    private final RuleTiming.Rewinding timing;
+    private final Supplier<Duration> maxSettle;
+    private final BiConsumer<Labels, Range> onDue;
+    private final Runnable onFound;
+    private final Map<Labels, Run> runs = new ConcurrentHashMap<>();
+
+    /// The runs that have ended recently, with their series. A backlog that arrives out of order
+    /// can be split into several.
+    private final Map<Run, Labels> ended = new ConcurrentHashMap<>();
+
+    private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
+
+    /// When the first of the backlogs began to arrive that have become due since the last sweep.
+    private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
+
+    /// The timestamps of late samples.
+    record Range(long oldest, long newest) {
+        Range with(Range other) {
+            return new Range(Math.min(oldest, other.oldest), Math.max(newest, other.newest));
+        }
+    }
+
+    /// Guarded by its own lock.
+    private final class Run {
+        private final ReentrantLock lock = new ReentrantLock();
+        private final long firstArrival;
+        private long lastArrival;
+        private long oldest = Long.MAX_VALUE;
+        private long newest = Long.MIN_VALUE;
+        private long peakAge = Long.MIN_VALUE;
+        private long count;
+        private boolean backlog;
+        private @Nullable Range unreported;
+
+        Run(long now) {
+            firstArrival = now;
+            lastArrival = now;
+        }
+
+        <T> T locked(Supplier<T> action) {
+            lock.lock();
+            try {
+                return action.get();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        void update(Runnable action) {
+            lock.lock();
+            try {
+                action.run();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        long interval() {
+            return (newest - oldest) / Math.max(1, count - 1);
+        }
+
+        long currentAge(long interval) {
+            return Math.max(
+                    maxSettle.get().toMillis(),
+                    Math.min(2 * interval, timing.currentAge().toMillis()));
+        }
+
+        boolean isCurrent(long interval) {
+            return lastArrival - newest <= currentAge(interval);
+        }
+
+        boolean isOverAt(long timestamp, long now) {
+            long interval = (Math.max(newest, timestamp) - oldest) / Math.max(1, count);
+            return count > 0
+                    && timestamp > newest
+                    && isCurrent(interval)
+                    && now - lastArrival >= timestamp - newest - interval / 2;
+        }
+
+        void add(Labels series, long timestamp, boolean late, long now) {
+            count++;
+            lastArrival = now;
+            oldest = Math.min(oldest, timestamp);
+            newest = Math.max(newest, timestamp);
+            peakAge = Math.max(peakAge, now - timestamp);
+            if (late) {
+                var range = new Range(timestamp, timestamp);
+                unreported = unreported == null ? range : unreported.with(range);
+            }
+            if (!backlog
+                    && count > 1
+                    && Math.min(peakAge - (now - newest), newest - oldest) > 2 * interval()) {
+                backlog = true;
+                oldestArriving.accumulateAndGet(oldest, Math::min);
+                onFound.run();
+            }
+            if (backlog && unreported != null && isCurrent(interval())) {
+                dueSince.accumulateAndGet(firstArrival, Math::min);
+                report(series);
+            }
+        }
+
+        void report(Labels series) {
+            if (unreported != null) {
+                onDue.accept(series, unreported);
+                unreported = null;
+            }
+        }
+    }
+
+    /// @param onDue receives the late samples that are due for a rewind
+    /// @param onFound called when [#oldestArriving] may have changed
+    Backlogs(
+            RuleTiming.Rewinding timing,
+            Supplier<Duration> maxSettle,
+            BiConsumer<Labels, Range> onDue,
+            Runnable onFound) {
+        this.timing = timing;
+        this.maxSettle = maxSettle;
+        this.onDue = onDue;
+        this.onFound = onFound;
+    }
+
+    /// Whether any series has a run, so that its punctual samples matter.
+    boolean hasRuns() {
+        return !runs.isEmpty();
+    }
+
+    /// Notes a sender's sample.
+    ///
+    /// @param late whether an evaluation has missed it
+    void arrived(Labels labels, long timestamp, boolean late, LongSupplier clock) {
+        Labels series = labels;
+        Run run = runs.get(series);
+        if (run == null && runs.size() >= MAX_SERIES) {
+            series = Labels.of(Labels.METRIC_NAME, labels.get(Labels.METRIC_NAME));
+            run = runs.get(series);
+        }
+        if (run == null && !late) {
+            return;
+        }
+        long now = clock.getAsLong();
+        Run before = run;
+        if (before != null && before.locked(() -> before.isOverAt(timestamp, now))) {
+            runs.remove(series);
+            if (ended.size() < MAX_SERIES) {
+                ended.put(before, series);
+            }
+            run = null;
+        }
+        if (run != null || late) {
+            Labels key = series;
+            Run current = run == null ? runs.computeIfAbsent(series, _ -> new Run(now)) : run;
+            current.update(() -> current.add(key, timestamp, late, now));
+        }
+    }
+
+    /// Reports the late series that arrived with the backlogs which have become due. They are too
+    /// short to be backlogs themselves, or have ended inside them.
+    void sweep() {
+        long since = dueSince.getAndSet(Long.MAX_VALUE);
+        if (since < Long.MAX_VALUE) {
+            report(since - timing.currentAge().toMillis(), _ -> true);
+        }
+    }
+
+    /// Reports the series that have been late since a time and are current again, however little
+    /// they were late. After a fault of a member, that is no jitter.
+    void sweepAfterFault(long since) {
+        report(since, run -> run.isCurrent(run.interval()));
+    }
+
+    private void report(long arrivedSince, Predicate<Run> selected) {
+        BiConsumer<Run, Labels> report =
+                (run, series) ->
+                        run.update(() -> {
+                            if (run.firstArrival >= arrivedSince && selected.test(run)) {
+                                run.report(series);
+                            }
+                        });
+        ended.forEach(report);
+        runs.forEach((series, run) -> report.accept(run, series));
+    }
+
+    /// The oldest timestamp of the backlogs that are not due yet, or [Long#MAX_VALUE].
+    long oldestArriving() {
+        return oldestArriving.get();
+    }
+
+    /// Forgets the series that have fallen silent. A backlog that takes longer to arrive than a
+    /// rewind may take no longer counts as arriving: its sender delivers old samples in batches.
+    void forgetOld(long now) {
+        long recent = now - timing.budget().toMillis();
+        oldestArriving.set(Long.MAX_VALUE);
+        ended.keySet().removeIf(run -> run.lastArrival < now - 4 * timing.currentAge().toMillis());
+        runs.values()
+                .removeIf(run ->
+                        run.locked(() -> {
+                            if (run.backlog
+                                    && run.unreported != null
+                                    && run.firstArrival > recent) {
+                                oldestArriving.accumulateAndGet(run.unreported.oldest(), Math::min);
+                            }
+                            return run.lastArrival < recent;
+                        }));
+    }
+}

@@ -1,0 +1,132 @@
+package tocsin.rules.internal.schedule;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.rules.GroupOwnership;
+import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.time.Deadline;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Knows whether this member is cut off: it reaches no majority, and no sender reaches it. It then
+/// sends one alert that says so, in place of those that its lack of samples would cause. Confined
+/// to the rules loop.
+final class Isolation {
+    private static final String ALERT = "TocsinMemberCutOff";
+
+    private final RuleContext context;
+    private final GroupOwnership cluster;
+    private final Supplier<Instant> lastReceived;
+    private final Consumer<Instant> onReached;
+    private final Deadline rejoinWait;
+    private Optional<Instant> majorityLostAt = Optional.empty();
+    private Optional<Instant> lastInMinority = Optional.empty();
+    private Optional<Instant> cutOffSince = Optional.empty();
+    private Optional<Instant> alertStart = Optional.empty();
+
+    /// @param onReached gets the time since which evaluations may have lacked samples
+    Isolation(
+            RuleContext context,
+            GroupOwnership cluster,
+            Supplier<Instant> lastReceived,
+            Consumer<Instant> onReached) {
+        this.context = context;
+        this.cluster = cluster;
+        this.lastReceived = lastReceived;
+        this.onReached = onReached;
+        this.rejoinWait = new Deadline(context.loop(), context.timing().rewinding().rejoinWait());
+    }
+
+    /// Follows the membership and the senders.
+    void update() {
+        Instant now = context.loop().now();
+        Optional<Instant> lost = majorityLostAt;
+        if (cluster.isInMajority()) {
+            majorityLostAt = Optional.empty();
+            lost.ifPresent(at -> {
+                rejoinWait.restart();
+                onReached.accept(
+                        cutOffSince
+                                .filter(at::isAfter)
+                                .orElse(at)
+                                .minus(context.timing().senderSilence()));
+            });
+            cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());
+            return;
+        }
+        lastInMinority = Optional.of(now);
+        majorityLostAt = Optional.of(lost.orElse(now));
+        Instant received = lastReceived.get();
+        Optional<Instant> before = cutOffSince;
+        if (received.isBefore(majorityLostAt.get())
+                || received.isBefore(now.minus(context.timing().senderSilence()))) {
+            cutOffSince = Optional.of(before.orElse(now));
+        } else {
+            cutOffSince = Optional.empty();
+            before.ifPresent(onReached);
+        }
+    }
+
+    Optional<Instant> cutOffSince() {
+        update();
+        return cutOffSince;
+    }
+
+    Optional<Instant> lastInMinority() {
+        update();
+        return lastInMinority;
+    }
+
+    /// Whether it has just regained the majority, so that its peers' samples are to come.
+    boolean hasJustRejoined() {
+        update();
+        return rejoinWait.isPending();
+    }
+
+    /// Sends, refreshes or resolves the alert.
+    ///
+    /// @param skipsRules whether this member has live alerting rules that being cut off stops
+    void alert(boolean skipsRules) {
+        Instant now = context.loop().now();
+        boolean fires =
+                skipsRules
+                        && cutOffSince()
+                                .filter(since ->
+                                        !now.isBefore(since.plus(context.timing().senderSilence())))
+                                .isPresent();
+        Optional<Instant> start = fires ? Optional.of(alertStart.orElse(now)) : alertStart;
+        alertStart = start.filter(_ -> fires);
+        if (start.isPresent()) {
+            Labels labels =
+                    Labels.of(
+                            Labels.ALERT_NAME,
+                            ALERT,
+                            "member",
+                            context.self(),
+                            "severity",
+                            "critical");
+            Labels annotations =
+                    Labels.of(
+                            "summary",
+                            "This Tocsin member reaches no majority of its cluster and receives no"
+                                + " samples, so it evaluates no alerting rules. Check its network,"
+                                + " its peers and its senders.");
+            Instant end = fires ? now.plus(context.timing().senderSilence().multipliedBy(4)) : now;
+            context.alerts()
+                    .accept(
+                            List.of(
+                                    new Alert(
+                                            labels,
+                                            annotations,
+                                            start.get(),
+                                            end,
+                                            now,
+                                            context.settings().externalUrl(),
+                                            false)));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package tocsin.rules.internal.state;
+
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.rules.AlertState;
+import tocsin.rules.RuleAlert;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.replicated.AlertTimeline.Episode;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
+import tocsin.rules.internal.replicated.AlertTimelines;
+import tocsin.rules.internal.replicated.Ledger;
+import tocsin.rules.internal.replicated.LedgerEntry;
+import tocsin.rules.internal.replicated.RuleAlerts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Runs the [Sender] for the alerts of one rule, updates the ledger, and collects what is due in a
+/// batch. Confined to the rules loop.
+final class Comparison {
+    private final Ledger ledger;
+    private final AlertTimelines timelines;
+    private final Rule rule;
+    private final Sender.Situation situation;
+    private final Duration resendDelay;
+    private final LateSamples late;
+    private final Set<Labels> overdue;
+    private final AlertBatch batch;
+    private final boolean superseded;
+
+    /// Whether the open alerts are refreshed that have no send time of their own.
+    private final boolean keepsAlive;
+
+    Comparison(
+            Ledger ledger,
+            AlertTimelines timelines,
+            Rule rule,
+            Sender.Situation situation,
+            Duration resendDelay,
+            LateSamples late,
+            OverdueInputs inputs,
+            AlertBatch batch) {
+        this.ledger = ledger;
+        this.timelines = timelines;
+        this.rule = rule;
+        this.situation = situation;
+        this.resendDelay = resendDelay;
+        this.late = late;
+        this.overdue = inputs.alerts();
+        this.batch = batch;
+        this.superseded = situation.occasion() != Sender.Occasion.REWIND && late.awaitsRewind(rule);
+        this.keepsAlive =
+                situation.occasion() != Sender.Occasion.CATCH_UP
+                        && rule.state().keepAlive(situation.at(), resendDelay);
+    }
+
+    /// Sends the difference for one alert, and returns it with its send time.
+    ///
+    /// @param results the annotations that the alert had in earlier incidents, by their start
+    RuleAlert compare(RuleAlert alert, Map<Instant, AlertResult> results) {
+        Fingerprint id = alert.labels().fingerprint();
+        List<LedgerEntry> entries = ledger.of(rule.key(), id);
+        Sender.Input input =
+                superseded
+                        ? Sender.Input.SUPERSEDED
+                        : overdue.contains(alert.labels())
+                                ? Sender.Input.OVERDUE
+                                : Sender.Input.COMPLETE;
+        RuleAlert after = alert;
+        for (Sender.Message message :
+                Sender.decide(
+                        new Sender.Fold(alert.state(), ended(alert, entries)),
+                        entries,
+                        input,
+                        situation)) {
+            LedgerEntry entry = message.entry();
+            boolean changed = ledger.put(rule.key(), id, entry);
+            if (changed
+                    && entry.status() instanceof LedgerEntry.Closed closed
+                    && rule.readsPushedSamples()) {
+                timelines.put(
+                        rule.key(),
+                        id,
+                        timelines
+                                .get(rule.key(), id)
+                                .withNotified(new Span(entry.start(), closed.end())));
+            }
+            // A minority may lack samples. What the majority has seen of its alerts must stand.
+            boolean provisional =
+                    !changed && entry.isOpen() && rule.readsPushedSamples() && !late.isInMajority();
+            if (changed || isDue(alert, entry, provisional)) {
+                AlertResult result = results.get(entry.id());
+                batch.add(
+                        alert.labels(),
+                        result == null ? alert.annotations() : result.annotations(),
+                        message.kind(),
+                        entry,
+                        provisional ? entry.lastConfirmed(alert) : message.updatedAt());
+                after =
+                        provisional || !describes(entry, alert)
+                                ? after
+                                : RuleAlerts.sent(alert, situation.at());
+            }
+        }
+        return after;
+    }
+
+    /// The incidents that have ended. Only a rewind can find one before the last in the ledger.
+    private List<Span> ended(RuleAlert alert, List<LedgerEntry> entries) {
+        var ended = new ArrayList<Span>(0);
+        for (Episode episode : timelines.get(rule.key(), alert.labels().fingerprint()).episodes()) {
+            episode.firedAt().ifPresent(firedAt -> ended.add(new Span(firedAt, episode.endedAt())));
+        }
+        if (alert.state().orElse(null) instanceof AlertState.Resolved over) {
+            var last = new Span(over.firedAt(), over.resolvedAt());
+            ended.removeIf(other -> other.end().isAfter(last.start()));
+            ended.add(last);
+        }
+        if (situation.occasion() != Sender.Occasion.REWIND && !entries.isEmpty()) {
+            ended.removeIf(incident -> !incident.end().isAfter(entries.getLast().start()));
+        }
+        return ended;
+    }
+
+    /// Whether an entry says what the fold does, so that the alert's send time is its own.
+    private static boolean describes(LedgerEntry entry, RuleAlert alert) {
+        return switch (entry.status()) {
+            case LedgerEntry.Open _ -> RuleAlerts.isFiring(alert);
+            case LedgerEntry.Held _ -> false;
+            case LedgerEntry.Closed _ -> alert.state().orElse(null) instanceof AlertState.Resolved;
+        };
+    }
+
+    /// Whether to repeat a message: after the resend delay, or because it may not have arrived.
+    private boolean isDue(RuleAlert alert, LedgerEntry entry, boolean provisional) {
+        if (situation.occasion() == Sender.Occasion.CATCH_UP) {
+            return false;
+        }
+        boolean mayBeLost =
+                entry.updatedAt().isAfter(situation.unconfirmedSince())
+                        || (entry.isOpen() && rule.state().wasWithheld());
+        if (mayBeLost && situation.occasion() == Sender.Occasion.EVALUATION) {
+            return true;
+        }
+        if (provisional || !describes(entry, alert)) {
+            return entry.isOpen() && keepsAlive;
+        }
+        return (entry.isOpen() || alert.lastSentAt().isPresent())
+                && RuleAlerts.needsSending(alert, situation.at(), resendDelay);
+    }
+}

@@ -1,0 +1,307 @@
+package tocsin.rules.internal.state;
+
+import tocsin.rules.AlertState;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
+import tocsin.rules.internal.replicated.LedgerEntry;
+import tocsin.rules.internal.replicated.LedgerEntry.Closed;
+import tocsin.rules.internal.replicated.LedgerEntry.Held;
+import tocsin.rules.internal.replicated.LedgerEntry.Open;
+import tocsin.rules.internal.replicated.LedgerEntry.Status;
+import tocsin.rules.internal.replicated.LedgerSchema;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Compares the fold's incidents of one alert with the ledger, and gives the difference. Nothing
+/// else decides what receivers get, and nothing here changes the fold.
+///
+/// | The fold says     | The ledger says       | Send                                 |
+/// |-------------------|-----------------------|--------------------------------------|
+/// | firing            | nothing open          | firing                               |
+/// | firing            | open                  | a refresh                            |
+/// | not firing        | open                  | the resolution, unless it is held    |
+/// | an ended incident | nothing that overlaps | the incident with its original times |
+///
+/// A hold needs evidence that samples are missing. It ends with the tolerance, when the alert fires
+/// again, or when the evidence is gone and the alert is not pending.
+final class Sender {
+    /// The pipeline orders the messages of an alert by their update time.
+    private static final Duration STEP = Duration.ofMillis(2);
+
+    /// What the fold says.
+    ///
+    /// @param ended the incidents that have ended, oldest first
+    record Fold(Optional<AlertState> state, List<Span> ended) {}
+
+    /// What the comparison follows.
+    enum Occasion {
+        EVALUATION,
+        /// A missed evaluation that another follows at once. Firing alerts are left to that one.
+        CATCH_UP,
+        REWIND
+    }
+
+    /// What is known about the samples of an alert.
+    enum Input {
+        COMPLETE,
+        OVERDUE,
+        /// A rewind is about to replace the fold, and will send the incidents that have ended.
+        SUPERSEDED
+    }
+
+    /// The circumstances of a comparison.
+    ///
+    /// @param at the time of the evaluation
+    /// @param caughtUpAt when a missed evaluation runs. The senders could not reach this member
+    ///   before
+    /// @param tolerance how long a resolution may be held
+    /// @param lastInMinority the tolerance does not run while this member may lack its peers'
+    ///   samples
+    /// @param unconfirmedSince later messages may have been lost with the previous owner
+    record Situation(
+            Occasion occasion,
+            Instant at,
+            Instant now,
+            Optional<Instant> caughtUpAt,
+            Duration tolerance,
+            Optional<Instant> lastInMinority,
+            Instant unconfirmedSince) {}
+
+    /// What to send for an entry.
+    enum Kind {
+        /// It is firing or held. This is also sent if the entry has not changed, when that is due.
+        OPEN,
+        /// Its resolution, which is repeated likewise.
+        RESOLVED,
+        /// The whole incident, for the pipeline to judge as it was then.
+        MISSED,
+        /// Likewise, but a later incident of the alert is open.
+        OVERTAKEN,
+        NOTHING
+    }
+
+    /// One message, and the ledger entry after it.
+    record Message(Kind kind, LedgerEntry entry, Instant updatedAt) {}
+
+    private final Fold fold;
+    private final List<LedgerEntry> ledger;
+    private final Input input;
+    private final Situation situation;
+    private final List<Message> messages = new ArrayList<>(1);
+    private Instant nextUpdate;
+
+    private Sender(Fold fold, List<LedgerEntry> ledger, Input input, Situation situation) {
+        this.fold = fold;
+        this.ledger = ledger;
+        this.input = input;
+        this.situation = situation;
+        this.nextUpdate =
+                situation.at().plus(situation.occasion() == Occasion.REWIND ? STEP : Duration.ZERO);
+        // Much later times come from a wrong clock.
+        Instant latest = situation.at().plusSeconds(1);
+        for (LedgerEntry entry : ledger) {
+            if (!entry.updatedAt().isBefore(nextUpdate) && entry.updatedAt().isBefore(latest)) {
+                nextUpdate = entry.updatedAt().plus(STEP);
+            }
+        }
+    }
+
+    /// The messages for one alert, in the order in which they are sent.
+    ///
+    /// @param ledger the alert's entries, oldest first
+    static List<Message> decide(
+            Fold fold, List<LedgerEntry> ledger, Input input, Situation situation) {
+        return new Sender(fold, ledger, input, situation).compare();
+    }
+
+    private List<Message> compare() {
+        List<LedgerEntry> open = ledger.stream().filter(LedgerEntry::isOpen).toList();
+        // Both sides of a partition may have opened one. They are the same alert to the receivers.
+        open.stream()
+                .skip(1)
+                .forEach(twin -> change(Kind.NOTHING, twin, new Closed(twin.id(), false)));
+        Optional<Instant> firedAt =
+                fold.state().orElse(null) instanceof AlertState.Firing firing
+                        ? Optional.of(firing.firedAt())
+                        : Optional.empty();
+        if (open.isEmpty()) {
+            if (!ledger.isEmpty()
+                    && (firedAt.isEmpty() || isUnconfirmed(ledger.getLast().updatedAt()))
+                    && !isQuiet()) {
+                repeat(
+                        Kind.RESOLVED,
+                        Collections.max(ledger, Comparator.comparing(LedgerEntry::updatedAt)));
+            }
+            Optional<Span> unsure =
+                    fold.ended().stream()
+                            .reduce((_, last) -> last)
+                            .filter(last ->
+                                    firedAt.isEmpty()
+                                            && input == Input.OVERDUE
+                                            && isUnknown(last)
+                                            && hold(last.end(), Optional.empty()).isPresent());
+            sendMissed(Kind.MISSED, unsure);
+            // Its end may be due to missing samples, so it is opened for the next comparison to
+            // hold.
+            unsure.ifPresent(last -> add(Kind.OPEN, last.start(), new Open()));
+            firedAt.filter(_ -> !isQuiet()).ifPresent(this::open);
+        } else if (firedAt.isPresent()) {
+            sendMissed(Kind.OVERTAKEN);
+            if (!isQuiet()) {
+                refresh(open.getFirst(), new Open(), firedAt.get());
+            }
+        } else if (!isAhead(open.getFirst())) {
+            end(open.getFirst());
+        }
+        return messages;
+    }
+
+    private void open(Instant firedAt) {
+        add(Kind.OPEN, afterClosed(firedAt), new Open());
+    }
+
+    /// An incident whose resolution was sent stays closed, so the rest of it is a new one.
+    private Instant afterClosed(Instant start) {
+        Instant after = start;
+        for (LedgerEntry entry : ledger) {
+            if (entry.status() instanceof Closed closed) {
+                after = Collections.max(List.of(after, closed.end(), entry.id().plusMillis(1)));
+            }
+        }
+        return after;
+    }
+
+    /// The pipeline needs the real start to judge the missed incidents that the alert inhibits.
+    private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
+        LedgerEntry known = withStart(entry, foldStart);
+        if (known.equals(entry)
+                && entry.status().equals(status)
+                && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
+            repeat(Kind.OPEN, entry);
+        } else {
+            change(Kind.OPEN, known, status);
+        }
+    }
+
+    private LedgerEntry withStart(LedgerEntry entry, Instant foldStart) {
+        Instant start = foldStart.isBefore(entry.start()) ? afterClosed(foldStart) : entry.start();
+        return start.isBefore(entry.start()) ? entry.startingAt(start) : entry;
+    }
+
+    private void end(LedgerEntry entry) {
+        List<Span> own = fold.ended().stream().filter(entry::overlaps).toList();
+        Optional<Held> before =
+                entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
+        Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
+        Instant end =
+                own.isEmpty() ? before.map(Held::end).orElse(situation.at()) : own.getLast().end();
+        Optional<Held> hold = hold(end, before);
+        if (hold.isPresent()) {
+            sendMissed(Kind.OVERTAKEN);
+            refresh(entry, hold.get(), start);
+            return;
+        }
+        if (own.isEmpty() && situation.occasion() == Occasion.REWIND) {
+            // Without a length, it inhibits none of the incidents that the rewind has found.
+            change(Kind.RESOLVED, entry, new Closed(entry.start().plusMillis(1), true));
+        } else {
+            change(
+                    mayNotHavePaged(entry, end) ? Kind.MISSED : Kind.RESOLVED,
+                    withStart(entry, start),
+                    new Closed(end, false));
+        }
+        sendMissed(Kind.MISSED);
+    }
+
+    private Optional<Held> hold(Instant end, Optional<Held> before) {
+        boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
+        if (input == Input.COMPLETE && !(before.isPresent() && pending)) {
+            return Optional.empty();
+        }
+        Duration tolerance = situation.tolerance();
+        Instant longest = end.plus(RuleTiming.DEFAULT.isolationHold());
+        Instant until =
+                Collections.max(
+                        List.of(
+                                end.plus(tolerance),
+                                before.map(Held::until)
+                                        .orElse(situation.caughtUpAt().orElse(end).plus(tolerance)),
+                                situation
+                                        .lastInMinority()
+                                        .map(at ->
+                                                Collections.min(
+                                                        List.of(at.plus(tolerance), longest)))
+                                        .orElse(end)));
+        return Optional.of(new Held(end, until))
+                .filter(_ -> situation.at().isBefore(until) && tolerance.isPositive());
+    }
+
+    /// Whether the pipeline may have seen too little of an incident to notify it: its start may be
+    /// lost, it was held while it fired, or it was sent for less than half of its length.
+    private boolean mayNotHavePaged(LedgerEntry entry, Instant end) {
+        Duration half = Duration.between(entry.start(), end).dividedBy(2);
+        return isUnconfirmed(entry.id())
+                || (entry.status() instanceof Held held && held.end().isBefore(end))
+                || ((entry.fromBacklog() || entry.start().isBefore(entry.id()))
+                        && entry.openedAt().isAfter(end.minus(half)));
+    }
+
+    private void sendMissed(Kind kind) {
+        sendMissed(kind, Optional.empty());
+    }
+
+    private void sendMissed(Kind kind, Optional<Span> except) {
+        if (input != Input.SUPERSEDED) {
+            for (Span incident : fold.ended()) {
+                if (isUnknown(incident) && !except.equals(Optional.of(incident))) {
+                    add(kind, incident.start(), new Closed(incident.end(), false));
+                }
+            }
+        }
+    }
+
+    private boolean isUnknown(Span incident) {
+        return ledger.reversed().stream().noneMatch(entry -> entry.overlaps(incident));
+    }
+
+    /// Whether a missed evaluation precedes an incident that the previous owner has already sent.
+    private boolean isAhead(LedgerEntry entry) {
+        return situation.caughtUpAt().isPresent() && entry.id().isAfter(situation.at());
+    }
+
+    private boolean isQuiet() {
+        return situation.occasion() == Occasion.CATCH_UP;
+    }
+
+    private boolean isUnconfirmed(Instant time) {
+        return time.isAfter(situation.unconfirmedSince());
+    }
+
+    private void add(Kind kind, Instant start, Status status) {
+        change(
+                kind,
+                new LedgerEntry(
+                        start,
+                        start,
+                        situation.now(),
+                        situation.occasion() == Occasion.REWIND,
+                        status,
+                        nextUpdate),
+                status);
+    }
+
+    private void change(Kind kind, LedgerEntry entry, Status status) {
+        repeat(kind, entry.with(status, nextUpdate));
+    }
+
+    private void repeat(Kind kind, LedgerEntry entry) {
+        messages.add(new Message(kind, entry, nextUpdate));
+        nextUpdate = nextUpdate.plus(STEP);
+    }
+}

@@ -1,0 +1,71 @@
+package tocsin.rules.internal.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+class BacklogsTest {
+    private static final Labels SERIES = Labels.of("__name__", "load");
+    private static final int HOUR = 3_600;
+
+    private final List<Backlogs.Range> due = new ArrayList<>();
+    private final Backlogs backlogs =
+            new Backlogs(
+                    RuleTiming.DEFAULT.rewinding(),
+                    () -> Duration.ofSeconds(15),
+                    (_, range) -> due.add(range),
+                    () -> {});
+
+    /// Times are seconds. Evaluations have read up to 6 s ago.
+    private void arrive(long timestamp, long now) {
+        backlogs.arrived(SERIES, 1_000 * timestamp, now - timestamp > 6, () -> 1_000 * now);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 20, 1", "8, 20, 1", "60, 180, 1", "60, 180, 5", "300, 600, 5", "15, 300, 20"})
+    void aSteadyAgeIsNoBacklog(int interval, int age, int batch) {
+        for (long at = interval; at < 4 * HOUR; at += interval) {
+            arrive(at, Math.ceilDiv(at, (long) interval * batch) * interval * batch + age);
+        }
+        backlogs.sweep();
+        assertThat(due).isEmpty();
+    }
+
+    @Test
+    void jitterIsNoBacklog() {
+        var random = new Random(1);
+        for (long scrape = 30; scrape < 24 * HOUR; scrape += 15) {
+            arrive(scrape - random.nextInt(21), scrape + random.nextInt(6));
+        }
+        backlogs.sweep();
+        assertThat(due).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aBacklogIsDueWhenItsSeriesIsCurrent(int usualAge) {
+        for (long at = 0; at < 600; at += 15) {
+            arrive(at, at + usualAge);
+        }
+        for (long at = 600; at <= 750; at += 15) {
+            arrive(at, 840);
+        }
+        assertThat(due).isEmpty();
+        assertThat(backlogs.oldestArriving()).isBetween(570_000L, 600_000L);
+        for (long at = 765; at <= 870; at += 15) {
+            arrive(at, Math.max(841, at + usualAge));
+        }
+        assertThat(due.getFirst().oldest()).isBetween(570_000L, 600_000L);
+    }
+}
