@@ -17,6 +17,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+    <dependency><groupId>org.mnode.ical4j</groupId><artifactId>ical4j</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

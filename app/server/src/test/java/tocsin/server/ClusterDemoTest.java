@@ -37,6 +37,7 @@ class ClusterDemoTest {
                         .start();
         try (client) {
             await(() -> Files.readString(log), "notified pager");
+            await(() -> Files.readString(log), "-phone: ");
             List<String> members =
                     Pattern.compile("console +(http\\S+)")
                             .matcher(Files.readString(log))

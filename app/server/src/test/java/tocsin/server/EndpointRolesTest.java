@@ -26,15 +26,20 @@ class EndpointRolesTest {
             DELETE /api/tocsin/v1/outbox/{id} editor
             DELETE /api/tocsin/v1/recurring-silences/{name} editor
             DELETE /api/tocsin/v1/replay/{id} editor
+            DELETE /api/tocsin/v1/schedules/{name: .+}/overrides/{id} editor
             DELETE /api/v2/silence/{id} editor
             DELETE /mimir/api/v1/alerts admin
             DELETE /mimir/prometheus/config/v1/rules/{namespace} editor
             DELETE /mimir/prometheus/config/v1/rules/{namespace}/{group} editor
             GET /api/tocsin/v1/config/alertmanager/diff admin
             GET /api/tocsin/v1/config/alertmanager/versions admin
+            GET /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             GET /api/tocsin/v1/template/data editor
             GET /mimir/api/v1/alerts admin
             GET /uploaded-config admin
+            GET /v2/heartbeats/{name: .+}/ping sender
+            PATCH /api/tocsin/v1/heartbeats/{name: .+}/ping sender
+            PATCH /v2/heartbeats/{name: .+}/ping sender
             POST /-/reload admin
             POST /actions/{action: acknowledge|silence} editor
             POST /alerts/{fingerprint}/acknowledgement editor
@@ -43,6 +48,7 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/backup admin
             POST /api/tocsin/v1/config/alertmanager/rollback admin
             POST /api/tocsin/v1/config/rules/rollback editor
+            POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             POST /api/tocsin/v1/inbox editor
             POST /api/tocsin/v1/outbox/retry editor
             POST /api/tocsin/v1/outbox/{id}/retry editor
@@ -50,9 +56,11 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/receivers/{name}/test editor
             POST /api/tocsin/v1/recurring-silences editor
             POST /api/tocsin/v1/replay editor
+            POST /api/tocsin/v1/schedules/{name: .+}/overrides editor
             POST /api/tocsin/v1/shadow/webhook editor
             POST /api/tocsin/v1/slack/actions viewer
             POST /api/tocsin/v1/template/render editor
+            POST /api/tocsin/v1/twilio viewer
             POST /api/v1/admin/tsdb/clean_tombstones admin
             POST /api/v1/admin/tsdb/delete_series admin
             POST /api/v1/admin/tsdb/snapshot admin
@@ -70,6 +78,7 @@ class EndpointRolesTest {
             POST /notebooks/text viewer
             POST /notebooks/{id: [0-9a-f-]{36}} editor
             POST /notebooks/{id: [0-9a-f-]{36}}/delete editor
+            POST /on-call editor
             POST /receiver editor
             POST /recurring-silences editor
             POST /recurring-silences/{name}/delete editor
@@ -83,10 +92,13 @@ class EndpointRolesTest {
             POST /silences/{id}/expire editor
             POST /silences/{id}/extend editor
             POST /uploaded-config admin
+            POST /v2/heartbeats/{name: .+}/ping sender
             POST /{page: graph|query} viewer
+            PUT /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             PUT /api/v1/admin/tsdb/clean_tombstones admin
             PUT /api/v1/admin/tsdb/delete_series admin
             PUT /api/v1/admin/tsdb/snapshot admin
+            PUT /v2/heartbeats/{name: .+}/ping sender
             """;
 
     @Test

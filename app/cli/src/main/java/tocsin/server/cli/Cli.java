@@ -23,6 +23,7 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.Streams;
 import tocsin.server.cli.config.CheckConfig;
 import tocsin.server.cli.config.CheckPrometheusConfig;
+import tocsin.server.cli.config.CheckTeamRoutes;
 import tocsin.server.cli.config.CheckWebConfig;
 import tocsin.server.cli.config.ConfigShow;
 import tocsin.server.cli.config.RoutesShow;
@@ -32,6 +33,7 @@ import tocsin.server.cli.configs.RulesDiff;
 import tocsin.server.cli.configs.RulesSync;
 import tocsin.server.cli.configs.VersionCommands;
 import tocsin.server.cli.export.ExportCommand;
+import tocsin.server.cli.oncall.OnCallCommands;
 import tocsin.server.cli.outbox.OutboxCommands;
 import tocsin.server.cli.outbox.ReceiverCommands;
 import tocsin.server.cli.query.InstantQuery;
@@ -85,6 +87,7 @@ public final class Cli {
                                     group(
                                             new CheckPrometheusConfig(g),
                                             new CheckRules(g),
+                                            new CheckTeamRoutes(g),
                                             new CheckWebConfig(g))),
                     entry("check-config", CheckConfig::new),
                     entry("cluster", g -> group(new ClusterShow(g), new ClusterMembers(g))),
@@ -93,6 +96,7 @@ public final class Cli {
                     entry("export", ExportCommand::new),
                     entry("history", HistoryCommand::new),
                     entry("noise", NoiseCommand::new),
+                    entry("on-call", OnCallCommands::all),
                     entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),

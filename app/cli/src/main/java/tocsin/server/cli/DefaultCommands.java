@@ -26,6 +26,8 @@ final class DefaultCommands {
                     "show",
                     "routes",
                     "show",
+                    "on-call",
+                    "show",
                     "outbox",
                     "show",
                     "receiver",

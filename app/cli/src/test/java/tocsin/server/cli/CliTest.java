@@ -146,6 +146,14 @@ class CliTest {
     }
 
     @Test
+    void aSilenceWithContradictoryMatchersIsAddedWithAWarning() {
+        CliRun added = ask("silence", "add", "job=a", "job=b", "-c", "why");
+
+        assertThat(added.out()).isEqualTo(FakeAlerting.ID + "\n");
+        assertThat(added.err()).startsWith("Warning: ").contains("job=\"a\" and job=\"b\"");
+    }
+
+    @Test
     void missingSilenceFieldsAreReported() {
         assertThat(ask("silence", "add", "-c", "x").err()).contains("no matchers specified");
         assertThat(ask("silence", "add", "a=b").err()).contains("comment required by config");

@@ -93,6 +93,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
         return !path.isEmpty()
                 && !path.startsWith("/api/")
                 && !path.startsWith("/-/")
+                && !path.startsWith("/v2/heartbeats/")
                 && hasType(request, "application/x-www-form-urlencoded");
     }
 

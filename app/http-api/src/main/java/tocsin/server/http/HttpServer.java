@@ -102,6 +102,7 @@ public final class HttpServer implements AutoCloseable {
                         settings.prefix(), handlers, roles, olderMembers, deadlines, bodies);
         Server jetty = new JettyFactory(settings, security, router, metrics).build(environment);
         wrappers.forEach(jetty::insertHandler);
+        jetty.insertHandler(new TeamReceiverGuard(settings.prefix()));
         jetty.start();
         return new HttpServer(jetty);
     }

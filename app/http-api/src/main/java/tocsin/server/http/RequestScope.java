@@ -76,6 +76,11 @@ public final class RequestScope {
         return new RoleException(request.caller, Objects.requireNonNull(request.granted), problem);
     }
 
+    /// The tenants that the current request names in its header.
+    public static Optional<Scope> tenant() {
+        return CURRENT.get().tenant;
+    }
+
     static Caller caller() {
         return CURRENT.get().caller;
     }

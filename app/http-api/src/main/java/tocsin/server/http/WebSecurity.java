@@ -50,6 +50,9 @@ public interface WebSecurity {
     /// Reports the label of the roles' scopes, if they have any, now and after each change.
     default void watchScopes(Consumer<String> watcher) {}
 
+    /// Also admits requests that have a token for their path.
+    default void admit(RouteTokens tokens) {}
+
     /// Counts a request that was rejected before authentication, if there are such metrics.
     default void countForbidden() {}
 

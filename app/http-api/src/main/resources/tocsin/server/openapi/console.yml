@@ -279,6 +279,29 @@ paths:
             schema: {$ref: "#/components/schemas/SilenceForm"}
             example: {filter: "job=\"backup\"", duration: "2h", comment: Maintenance}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /on-call:
+    get:
+      summary: Who is on call
+      parameters: [{name: schedule, in: query, description: "Default: all", schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Create or end an override
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              properties:
+                schedule: {type: string}
+                add: {type: string}
+                remove: {type: string}
+                startsAt: {type: string, description: A local time of the schedule}
+                endsAt: {type: string, description: A local time of the schedule}
+                comment: {type: string}
+                delete: {type: string, description: The ID of an override to end}
+            example: {schedule: database, add: ben, endsAt: "2100-01-01T09:00"}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /recurring-silences:
     get: {summary: Recurring silences, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
     post:

@@ -60,6 +60,111 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/heartbeats:
+    get:
+      summary: List heartbeats
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, state: {type: string, enum: [waiting, ok, missing]}, lastPingAt: {type: string}, dueAt: {type: string}}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/heartbeats/{name}/ping:
+    get:
+      summary: Ping a heartbeat
+      description: The heartbeat's own token can replace the role.
+      x-role: sender
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    post:
+      summary: Ping a heartbeat
+      x-role: sender
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    put:
+      summary: Ping a heartbeat
+      x-role: sender
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    patch:
+      summary: Ping a heartbeat
+      x-role: sender
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /v2/heartbeats/{name}/ping:
+    get:
+      summary: Ping a heartbeat on Opsgenie's path
+      description: The heartbeat's own token can replace the role.
+      x-role: sender
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {type: object, properties: {result: {type: string}, took: {type: number}, requestId: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    post:
+      summary: Ping a heartbeat on Opsgenie's path
+      x-role: sender
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {type: object, properties: {result: {type: string}, took: {type: number}, requestId: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    put:
+      summary: Ping a heartbeat on Opsgenie's path
+      x-role: sender
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {type: object, properties: {result: {type: string}, took: {type: number}, requestId: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    patch:
+      summary: Ping a heartbeat on Opsgenie's path
+      x-role: sender
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {type: object, properties: {result: {type: string}, took: {type: number}, requestId: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules:
+    get:
+      summary: List who is on call
+      description: "`until` is absent if nothing changes within a year."
+      parameters: [{name: at, in: query, description: "Default: now", schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, until: {type: string}, onCall: {type: array, items: {type: string}}, next: {type: array, items: {type: string}}}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/{name}/shifts:
+    get:
+      summary: List the shifts of a schedule
+      description: They are cut off at the ends of the period, which can last a year.
+      parameters: [{name: since, in: query, description: "Default: now", schema: {type: string}}, {name: until, in: query, description: "Default: four weeks later", schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {person: {type: string}, startsAt: {type: string}, endsAt: {type: string}, source: {type: string}}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/{name}/calendar.ics:
+    get:
+      summary: Export the shifts as a calendar
+      description: The schedule's `export_token` can replace the role.
+      parameters: [{name: person, in: query, description: "Default: everybody", schema: {type: string}}, {name: token, in: query, schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {text/calendar: {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/{name}/overrides:
+    post:
+      summary: Add, remove or replace a person for a time
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {add: {type: string}, remove: {type: string}, startsAt: {type: string}, endsAt: {type: string}, comment: {type: string}, createdBy: {type: string}}}
+            example: {add: ben, remove: ana, endsAt: "2100-01-01T00:00:00Z", comment: Holiday}
+      responses:
+        "201": {description: OK, content: {application/json: {schema: {type: object, properties: {id: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List current and future overrides
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {id: {type: string}, add: {type: string}, remove: {type: string}, startsAt: {type: string}, endsAt: {type: string}, comment: {type: string}, createdBy: {type: string}}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/{name}/overrides/{id}:
+    delete:
+      summary: End an override
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {id: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/silence-policy:
     get:
       summary: Get the silence policy and notices
@@ -467,6 +572,19 @@ paths:
       responses:
         "200": {description: Accepted. The result is sent to Slack}
         "401": {description: The signature or timestamp is invalid}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/twilio:
+    post:
+      summary: Receive a key or an SMS from Twilio
+      description: Twilio authenticates with the header X-Twilio-Signature. The status is 404 if no receiver has a callback_url.
+      x-role: none
+      x-example-status: 404
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {CallSid: {type: string}, Digits: {type: string}, From: {type: string}, Body: {type: string}}}, example: {CallSid: CA1, Digits: "1"}}}
+      responses:
+        "200": {description: TwiML with the response for the person, content: {text/xml: {}}}
+        "401": {description: The signature is invalid}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/backup:
     post:

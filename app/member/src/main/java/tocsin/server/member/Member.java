@@ -1,6 +1,15 @@
 package tocsin.server.member;
 
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.internal.Sources;
+import tocsin.labels.Labels;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.ConfigService;
+import tocsin.server.explain.RuleChangeRecorder;
+import tocsin.server.member.alerts.OnCallPart;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.alerts.SilencesPart;
 import tocsin.server.member.cluster.MeshPart;
@@ -20,6 +29,8 @@ import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.SampleIngestion;
 import tocsin.server.member.samples.StorePart;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,6 +42,12 @@ import java.util.concurrent.locks.ReentrantLock;
 /// [#start], it waits for the state of its peers, and then evaluates rules and sends notifications.
 /// The environment closes its components. Methods may block, and are thread-safe.
 public final class Member {
+    /// The shortest time between two searches for sources.
+    private static final Duration SOURCE_SEARCH = Duration.ofSeconds(5);
+
+    /// The pause after a search grows by this many times its duration, up to a minute.
+    private static final int SEARCH_PAUSE = 50;
+
     private final Environment environment;
     private final ActiveConfiguration config;
     private final StorePart store;
@@ -40,32 +57,51 @@ public final class Member {
     private final ConfigService stored;
     private final PipelinePart pipeline;
     private final SilencesPart silences;
+    private final OnCallPart onCall;
     private final RulesPart rules;
     private final MemoryPart memory;
     private final TeamsPart teams;
+    private final RuleChangeRecorder changes;
 
     /// Serializes changes of configuration and the end of start-up.
     private final ReentrantLock applying = new ReentrantLock();
 
     private Runnable rulesLoaded = () -> {};
     private volatile boolean running;
+    private final Sources sources;
+    private List<RuleGroupSpec> evaluated = List.of();
+    private boolean searching;
 
     private Member(MemberSettings settings, Environment environment, ActiveConfiguration config)
             throws StartException, InterruptedException {
         this.environment = environment;
         this.config = config;
         store = StorePart.open(settings.store(), environment);
+        sources = new Sources(store.store());
+        GaugeWithCallback.builder()
+                .name("tocsin_rule_sources_over_limit")
+                .help("Sources for which rules are not evaluated, because max_sources is reached.")
+                .callback(gauge -> gauge.call(sources.overLimit().size()))
+                .register(environment.registry());
         mesh = MeshPart.open(settings, environment);
         ingestion = new SampleIngestion(settings, config::own, store, mesh, environment);
         queries = new QueryPart(settings.query(), config::own, environment);
         stored = StoredConfigsPart.open(mesh, config.teams(), environment);
         // The pipeline must recover with the routes of all teams, or their groups would be lost.
-        pipeline = PipelinePart.open(settings, config.updateTeams().routing(), mesh, environment);
+        Configuration first = config.updateTeams();
+        pipeline = PipelinePart.open(settings, first.routing(), first.onCall(), mesh, environment);
         ingestion.recordRejectionsIn(pipeline.history());
+        changes = new RuleChangeRecorder(pipeline.history()::add, environment.clock());
+        stored.onRefusal(changes::refused);
         silences =
                 SilencesPart.open(pipeline, mesh, settings.externalUrl(), config.own().silences());
+        onCall =
+                OnCallPart.open(
+                        pipeline, mesh, settings.externalUrl(), first.onCall(), environment);
         var alerts = new RuleAlertSink(pipeline, config::own, environment.outputs());
-        var storages = new RoutedStorages(store, queries, config::own, settings.externalUrl());
+        var storages =
+                new RoutedStorages(
+                        store, queries, config::own, settings.externalUrl(), environment.clock());
         rules =
                 RulesPart.open(
                         new RulesPart.Joined(storages, mesh, alerts, ingestion),
@@ -111,6 +147,7 @@ public final class Member {
         updateTeams();
         silences.start();
         pipeline.start();
+        onCall.start();
         running = true;
         load(config.current());
     }
@@ -122,7 +159,8 @@ public final class Member {
         exclusively(() -> {
             rules.storages().use(files.own().storages(), storages);
             Configuration merged = config.use(files);
-            pipeline.use(merged.routing());
+            pipeline.use(merged.routing(), merged.onCall());
+            onCall.use(merged.onCall());
             silences.use(merged.own().silences());
             load(merged);
         });
@@ -134,7 +172,8 @@ public final class Member {
         Configuration after = config.updateTeams();
         boolean rerouted = !after.routesLike(before);
         if (rerouted) {
-            pipeline.use(after.routing());
+            pipeline.use(after.routing(), after.onCall());
+            onCall.use(after.onCall());
         }
         if (rerouted || !after.rules().equals(before.rules())) {
             load(after);
@@ -143,8 +182,53 @@ public final class Member {
 
     private void load(Configuration configuration) {
         if (running) {
-            rules.use(configuration);
+            evaluated = expand(configuration);
+            rules.use(configuration, evaluated);
+            changes.loaded(
+                    configuration.rules(),
+                    group -> stored.lastChange(group).orElse("a change to " + group.file()));
             rulesLoaded.run();
+            if (!searching && !configuration.perSource().isEmpty()) {
+                searching = true;
+                environment.executor("sources", Work.CONFIGURATION).execute(this::followSources);
+            }
+        }
+    }
+
+    private List<RuleGroupSpec> expand(Configuration configuration) {
+        return sources.expand(
+                configuration.rules(), configuration.perSource(), environment.clock().instant());
+    }
+
+    private void followSources() {
+        Duration pause = SOURCE_SEARCH;
+        try {
+            while (true) {
+                environment.sleep(pause);
+                long began = environment.monotonicNanos();
+                exclusively(this::updateSources);
+                pause =
+                        SOURCE_SEARCH.plusNanos(
+                                SEARCH_PAUSE * (environment.monotonicNanos() - began));
+                pause = pause.toMinutes() > 0 ? Duration.ofMinutes(1) : pause;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void updateSources() {
+        try {
+            List<RuleGroupSpec> groups = expand(config.current());
+            if (!groups.equals(evaluated)) {
+                rules.use(config.current(), groups);
+                evaluated = groups;
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(Member.class)
+                    .atError()
+                    .setCause(e)
+                    .log("Updating the sources of rules failed; it will be tried again");
         }
     }
 
@@ -160,6 +244,11 @@ public final class Member {
     /// Whether the member has stopped waiting for its peers, and evaluates and notifies.
     public boolean isRunning() {
         return running;
+    }
+
+    /// The sources for which rules are not evaluated, because `max_sources` is reached.
+    public List<Labels> sourcesOverLimit() {
+        return sources.overLimit();
     }
 
     public ActiveConfiguration config() {
@@ -193,6 +282,10 @@ public final class Member {
 
     public SilencesPart silences() {
         return silences;
+    }
+
+    public OnCallPart onCall() {
+        return onCall;
     }
 
     public RulesPart rules() {

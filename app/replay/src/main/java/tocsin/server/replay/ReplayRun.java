@@ -3,6 +3,7 @@ package tocsin.server.replay;
 import org.slf4j.MDC;
 
 import tocsin.alert.Alert;
+import tocsin.config.internal.PerSource;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
@@ -13,6 +14,8 @@ import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.notify.Notification;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.ShiftOverride;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
@@ -36,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +65,7 @@ public final class ReplayRun {
 
     private final Input input;
     private final Change change;
+    private final GroupTimeline timeline;
     private final SortedMap<String, SortedMap<LocalDate, Integer>> fired = new TreeMap<>();
     private final SortedMap<String, SortedMap<LocalDate, Pages>> pages = new TreeMap<>();
     private final SortedMap<String, Integer> nights = new TreeMap<>();
@@ -105,11 +110,47 @@ public final class ReplayRun {
     /// The configuration to replay.
     ///
     /// @param routing empty to replay only the rules
+    /// @param leftOut the names of the groups that only their storage can evaluate
     public record Change(
-            List<RuleGroupSpec> groups, RuleSettings settings, Optional<PipelineConfig> routing) {
-        /// Copies the groups.
+            List<RuleGroupSpec> groups,
+            RuleSettings settings,
+            Optional<PipelineConfig> routing,
+            OnCallConfig onCall,
+            List<ShiftOverride> overrides,
+            List<PerSource> perSource,
+            List<String> leftOut) {
+        /// Copies the lists.
         public Change {
             groups = List.copyOf(groups);
+            overrides = List.copyOf(overrides);
+        }
+
+        /// A configuration without `evaluation.per_source`.
+        public Change(
+                List<RuleGroupSpec> groups,
+                RuleSettings settings,
+                Optional<PipelineConfig> routing,
+                OnCallConfig onCall,
+                List<ShiftOverride> overrides) {
+            this(groups, settings, routing, onCall, overrides, List.of(), List.of());
+        }
+
+        /// A configuration without schedules.
+        public Change(
+                List<RuleGroupSpec> groups,
+                RuleSettings settings,
+                Optional<PipelineConfig> routing) {
+            this(groups, settings, routing, OnCallConfig.NONE, List.of());
+        }
+
+        /// A copy with other rules.
+        public Change with(List<RuleGroupSpec> others) {
+            return new Change(others, settings, routing, onCall, overrides, perSource, leftOut);
+        }
+
+        /// A copy with these entries of `evaluation.per_source`.
+        public Change withSources(List<PerSource> entries) {
+            return new Change(groups, settings, routing, onCall, overrides, entries, leftOut);
         }
 
         /// How early rules must start to be in the right state when the range begins.
@@ -136,7 +177,8 @@ public final class ReplayRun {
         void at(double done) throws InterruptedException;
     }
 
-    private ReplayRun(Input input, Change change, long listBytes) {
+    private ReplayRun(Input input, Change change, GroupTimeline timeline, long listBytes) {
+        this.timeline = timeline;
         this.episodeBytes = listBytes;
         this.noticeBytes = listBytes;
         this.input = input;
@@ -159,11 +201,13 @@ public final class ReplayRun {
                             input.to(),
                             queries,
                             inputMemory);
-            ReplayCost.reserveRules(change.groups(), input.options().parser(), inputMemory);
+            GroupTimeline timeline =
+                    GroupTimeline.of(input, change, input.from().minus(change.warmUp()), progress);
+            ReplayCost.reserveRules(timeline.all(), input.options().parser(), inputMemory);
             // Rules get a budget of their own, so that closing the lease releases everything.
             ruleMemory.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
             var own = new MemoryBudget(ruleMemory.size(), Map.of());
-            return new ReplayRun(input, change, own.total() / LISTED_DIVISOR)
+            return new ReplayRun(input, change, timeline, own.total() / LISTED_DIVISOR)
                     .run(
                             recorded,
                             progress,
@@ -186,6 +230,7 @@ public final class ReplayRun {
                                         config,
                                         VirtualPipeline.Integrations.CONFIGURED,
                                         this::notified));
+        pipeline.ifPresent(target -> target.use(change.onCall(), change.overrides()));
         pipeline.ifPresent(target -> recorded.schedule(loop, target));
         Instant rulesStart = input.from().minus(change.warmUp());
         while (loop.now().isBefore(rulesStart)) {
@@ -195,7 +240,7 @@ public final class ReplayRun {
         var parts =
                 new RuleReplay.Parts(
                         new MemorySeries(),
-                        change.groups(),
+                        timeline.all(),
                         change.settings(),
                         input.options(),
                         limits,
@@ -205,6 +250,7 @@ public final class ReplayRun {
                         loop,
                         parts,
                         input.samples(),
+                        timeline.at(rulesStart),
                         input.to(),
                         alerts -> {
                             alerts.forEach(alert -> track(alert, loop.now()));
@@ -219,20 +265,36 @@ public final class ReplayRun {
             throws InterruptedException {
         var failures = new RuleFailures(input.from());
         Duration step =
-                rules.groups().stream()
+                timeline.all().stream()
                         .map(group ->
                                 group.interval()
+                                        .orElse(change.settings().interval())
                                         .multipliedBy(RuleFailures.EVALUATIONS_BETWEEN_CHECKS))
                         .min(Comparator.naturalOrder())
                         .orElse(MAX_STEP);
         double whole = (double) Duration.between(start, input.to()).toMillis();
         for (Instant at = start; at.isBefore(input.to()); ) {
-            at = Collections.min(List.of(at.plus(step), input.to()));
+            Optional<Instant> changes = timeline.changeAfter(at);
+            at = Collections.min(List.of(at.plus(step), changes.orElse(input.to())));
             rules.advanceTo(at);
             failures.check(rules.groups(), at);
+            if (changes.equals(Optional.of(at))) {
+                replaceGroups(rules, at);
+            }
             progress.at((double) Duration.between(start, at).toMillis() / whole);
         }
         return failures;
+    }
+
+    /// The alerts of a removed group are never resolved, but expire.
+    private void replaceGroups(RuleReplay rules, Instant at) {
+        var kept = new HashSet<>(timeline.at(at));
+        rules.groups().stream()
+                .filter(group -> !kept.contains(group.spec()))
+                .flatMap(group -> group.rules().stream())
+                .flatMap(rule -> rule.alerts().stream())
+                .forEach(alert -> end(alert.labels().fingerprint(), at));
+        rules.use(timeline.at(at));
     }
 
     private static LocalDate day(Instant at) {
@@ -246,7 +308,11 @@ public final class ReplayRun {
                     new Episode(alert.name(), alert.labels(), alert.startsAt(), Optional.empty()));
             return;
         }
-        Episode open = firing.remove(alert.fingerprint());
+        end(alert.fingerprint(), now);
+    }
+
+    private void end(Fingerprint alert, Instant now) {
+        Episode open = firing.remove(alert);
         if (open != null) {
             count(new Episode(open.name(), open.labels(), open.start(), Optional.of(now)));
         }
@@ -316,6 +382,13 @@ public final class ReplayRun {
         episodes.sort(Comparator.comparing(Episode::start).thenComparing(Episode::labels));
 
         var warnings = new ArrayList<>(failures.warnings());
+        warnings.addAll(timeline.warnings());
+        if (!change.leftOut().isEmpty()) {
+            warnings.add(
+                    "These groups were not evaluated again, because only their storage can do that:"
+                            + " "
+                            + String.join(", ", change.leftOut()));
+        }
         warnings.addAll(MissingSamples.warnings(input, change.groups()));
         if (change.routing().isPresent()) {
             warnings.addAll(historyWarnings());

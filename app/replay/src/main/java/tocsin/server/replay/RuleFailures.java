@@ -2,6 +2,7 @@ package tocsin.server.replay;
 
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,11 +27,13 @@ final class RuleFailures {
 
     void check(List<RuleGroupView> groups, Instant now) {
         for (RuleGroupView group : groups) {
+            String source = SourceGroups.sourceIn(group.spec().file());
+            String suffix = source.isEmpty() ? "" : " (" + source + ")";
             for (RuleGroupView.RuleView rule : group.rules()) {
                 for (RuleGroupView.EvaluationView each : rule.history().evaluations().reversed()) {
                     if (!each.error().isEmpty() && each.started().isAfter(checkedUntil)) {
                         byRule.merge(
-                                group.spec().name() + "/" + rule.spec().name(),
+                                group.spec().name() + "/" + rule.spec().name() + suffix,
                                 new Failure(1, each.due(), each.error()),
                                 (known, _) ->
                                         new Failure(

@@ -14,6 +14,9 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.ShiftOverride;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.PipelineConfig;
@@ -73,6 +76,13 @@ public final class VirtualPipeline {
                         captured(config, mode),
                         new PrometheusRegistry());
         pipeline.open();
+    }
+
+    /// Adds escalation steps and schedules.
+    void use(OnCallConfig onCall, List<ShiftOverride> overrides) {
+        pipeline.unwrap(OnCallHost.class).rosters().restore(overrides);
+        pipeline.unwrap(OnCallHost.class).use(onCall);
+        pipeline.use(pipeline.config());
     }
 
     private String nextId() {

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.internal.PerSource;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -298,5 +299,59 @@ class ReplayRunTest {
                                     throw new InterruptedException("enough");
                                 }))
                 .hasMessage("enough");
+    }
+
+    private Run perSource(String entry) throws InterruptedException {
+        var groups =
+                RuleFile.read(
+                        "r.yml",
+                        """
+                        groups:
+                        - name: g
+                          rules:
+                          - {record: 'all:up', expr: sum(up)}
+                          - {alert: Few, expr: 'all:up < 2'}
+                          - {alert: Silent, expr: absent(up)}
+                        """,
+                        SYNTAX,
+                        new Problems());
+        Change change =
+                new Change(groups, RuleSettings.defaults("http://x"), Optional.empty())
+                        .withSources(
+                                PerSource.read(
+                                        Path.of("t.yml"),
+                                        "evaluation: {per_source: [{file: r.yml, "
+                                                + entry
+                                                + "}]}"));
+        return ReplayRun.run(input(DAY, DAY.plus(Duration.ofDays(2))), change, _ -> {});
+    }
+
+    @Test
+    void aSourceRunsFromItsFirstSampleUntilADayAfterItsLast() throws InterruptedException {
+        Labels up = Labels.of("__name__", "up", "cluster", "eu");
+        for (int minute = -120; minute < 2 * 1_440; minute++) {
+            long at = DAY.plus(Duration.ofMinutes(minute)).toEpochMilli();
+            history.append(List.of(new Sample(up, at, 2)));
+            if (minute >= 150 && minute <= 200) {
+                history.append(List.of(new Sample(up.with("cluster", "us"), at, 1)));
+            }
+        }
+
+        Run run = perSource("labels: [cluster]");
+
+        assertThat(run.episodes())
+                .extracting(each ->
+                        "%s %s %d-%d"
+                                .formatted(
+                                        each.name(),
+                                        each.labels().get("cluster"),
+                                        Duration.between(DAY, each.start()).toMinutes() / 10,
+                                        Duration.between(DAY, each.end().orElseThrow()).toMinutes()
+                                                / 10))
+                .containsExactly("Few us 15-20", "Silent us 20-164");
+        assertThat(perSource("labels: [cluster], max_sources: 1").warnings())
+                .anyMatch(text -> text.contains("max_sources"));
+        assertThat(perSource("labels: [site]").warnings())
+                .anyMatch(text -> text.contains("r.yml were not evaluated"));
     }
 }

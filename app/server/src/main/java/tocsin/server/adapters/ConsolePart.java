@@ -1,7 +1,9 @@
 package tocsin.server.adapters;
 
+import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
 import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.Member;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.MemberModes;
@@ -11,22 +13,60 @@ import tocsin.server.ui.page.Phrases;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Connects the console to the mesh: the notebook store, and the cluster's health for the banner.
-public record ConsolePart(NotebookStore notebooks, MeshPart mesh, MemberModes modes) {
+public record ConsolePart(
+        NotebookStore notebooks,
+        MeshPart mesh,
+        MemberModes modes,
+        Supplier<List<Labels>> sourcesOverLimit,
+        BooleanSupplier teamsAreOpen) {
     private static final int LOOP_LIMIT = 10_000;
 
-    public static ConsolePart open(MeshPart mesh, MemberModes modes, Lifecycle lifecycle) {
+    public static ConsolePart open(
+            Member member, BooleanSupplier teamsAreOpen, Lifecycle lifecycle) {
+        MeshPart mesh = member.mesh();
         LoopThread loop =
                 lifecycle.opened("notebook loop", new LoopThread("notebooks", LOOP_LIMIT));
         return new ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.self())).join(),
                 mesh,
-                modes);
+                member.pipeline().modes(),
+                member::sourcesOverLimit,
+                teamsAreOpen);
     }
 
     public List<Banner.Check> checks() {
-        return List.of(this::unreachablePeers, this::failingDisk, this::mixedModes);
+        return List.of(
+                this::unreachablePeers,
+                this::failingDisk,
+                this::mixedModes,
+                this::tooManySources,
+                this::openTeams);
+    }
+
+    private Optional<Notice> openTeams() {
+        return teamsAreOpen.getAsBoolean()
+                ? Optional.of(
+                        Notice.warning(
+                                "Without authentication, any pod can silence any team's alerts",
+                                "teams"))
+                : Optional.empty();
+    }
+
+    private Optional<Notice> tooManySources() {
+        List<String> sources = sourcesOverLimit.get().stream().map(Labels::toString).toList();
+        return sources.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Notice.critical(
+                                "Rules are not evaluated for "
+                                        + Phrases.count(sources.size(), "source")
+                                        + " beyond max_sources: "
+                                        + Phrases.list(sources),
+                                "rules"));
     }
 
     private Optional<Notice> unreachablePeers() {

@@ -1,36 +1,57 @@
 package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
+import tocsin.config.Storages;
+import tocsin.config.internal.PerSource;
+import tocsin.config.storages.internal.PlainRules;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.maths.GoNumber;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.explain.Cause;
+import tocsin.server.explain.LateArrivals;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.explain.ScopeNotes;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.rulecheck.Finding;
+import tocsin.server.rulecheck.LogicCheck;
 import tocsin.server.storages.ConsoleQueries;
+import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
+import tocsin.server.ui.graph.Queries;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Gives explanations the running rules that are in the request's scope. Their queries run as
 /// ad-hoc queries, so they cannot delay an evaluation.
 public record LoadedRuleSource(
-        ScopedRuleStatus rules, ConsoleQueries queries, ActiveConfiguration config)
+        ScopedRuleStatus rules,
+        ConsoleQueries queries,
+        ActiveConfiguration config,
+        LateArrivals arrivals,
+        Supplier<List<Labels>> overLimit)
         implements RuleSource {
     private static final int MAX_REJECTIONS = 3;
+    private static final Duration MAX_REWIND = Duration.ofHours(4);
 
     @Override
     public List<RuleGroupView> groups() throws InterruptedException {
@@ -39,8 +60,105 @@ public record LoadedRuleSource(
 
     @Override
     public List<RuleSource.Value> query(RuleGroupSpec group, String expression, Instant at) {
-        Duration offset = group.queryOffset().orElse(config.own().evaluation().queryOffset());
-        return queries.readBy(group).instant(expression, at.minus(offset)).series().stream()
+        // Only the series that its rules write can be read of a group on logs.
+        Queries.Storage storage =
+                readsLogs(group) ? queries.embeddedFor(group) : queries.readBy(group);
+        return values(storage, expression, at.minus(offset(group)));
+    }
+
+    private boolean readsLogs(RuleGroupSpec group) {
+        return config.own().storages().language(group).readsLogs();
+    }
+
+    @Override
+    public Optional<String> opaqueStorage(RuleGroupSpec group, RuleSpec rule) {
+        return Optional.of(queries.storageOf(group))
+                .filter(_ -> !PlainRules.isPlain(config.own().storages(), group, rule));
+    }
+
+    @Override
+    public List<RuleSource.Value> queryBeyondScope(
+            RuleGroupSpec group, String expression, Instant at) {
+        return RequestScope.current().isPresent()
+                ? List.of()
+                : values(
+                        queries.storage(queries.storageOf(group)),
+                        expression,
+                        at.minus(offset(group)));
+    }
+
+    @Override
+    public Duration offset(RuleGroupSpec group) {
+        return config.own().storages().queryOffset(group, config.own().evaluation().queryOffset());
+    }
+
+    @Override
+    public Duration rewindReach(RuleGroupView group) {
+        return Collections.min(
+                List.of(
+                        group.interval()
+                                .multipliedBy(config.own().evaluation().operation().mostCaughtUp()),
+                        MAX_REWIND));
+    }
+
+    @Override
+    public List<LateArrivals.Episode> late(
+            RuleGroupSpec group, String metric, List<Matcher> matchers) {
+        return queries.storageOf(group).equals(Storages.LOCAL)
+                ? arrivals.of(metric, matchers).stream()
+                        .filter(each ->
+                                group.scope().map(team -> team.contains(each.series())).orElse(true)
+                                        && SourceGroups.mayHold(
+                                                SourceGroups.sourceOf(group), each.series()))
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public List<Cause> mistakes(RuleSpec rule, List<RuleGroupView> groups) {
+        List<RuleSpec> read =
+                groups.stream()
+                        .flatMap(group -> group.spec().rules().stream())
+                        .filter(each ->
+                                each instanceof RuleSpec.Recording
+                                        && rule.expression().contains(each.name()))
+                        .toList();
+        return new LogicCheck(read, _ -> Set.of())
+                .check(rule).stream().map(Finding::cause).toList();
+    }
+
+    @Override
+    public List<RejectedRules> rejectedRules() {
+        Optional<Scope> scope = RequestScope.current();
+        return config.teams().inForce().rejections().stream()
+                .filter(each ->
+                        each.document().kind() == TeamDocument.Kind.RULE_FILE
+                                || each.document().kind() == TeamDocument.Kind.RULE_GROUP)
+                .filter(each ->
+                        scope.isEmpty() || each.owner().filter(scope.get()::includes).isPresent())
+                .map(each ->
+                        new RejectedRules(
+                                each.document().name(),
+                                each.document().scope(),
+                                each.document().text(),
+                                each.since(),
+                                clause(each)))
+                .toList();
+    }
+
+    private static String clause(Rejection rejection) {
+        return "%s was rejected, so %s: %s"
+                .formatted(
+                        rejection.id(),
+                        rejection.lastValidRuns()
+                                ? "its last valid version is in force"
+                                : "none of it is in force",
+                        rejection.reason().lines().findFirst().orElse(""));
+    }
+
+    private static List<RuleSource.Value> values(
+            Queries.Storage storage, String expression, Instant at) {
+        return storage.instant(expression, at).series().stream()
                 .map(series ->
                         new RuleSource.Value(
                                 series.labels(),
@@ -51,6 +169,21 @@ public record LoadedRuleSource(
                                         .map(point -> Instant.ofEpochMilli(point.millis()))
                                         .toList()))
                 .toList();
+    }
+
+    @Override
+    public List<RuleGroupSpec> perSource() {
+        Configuration now = config.current();
+        return now.rules().stream()
+                .filter(group ->
+                        group.isWithin(RequestScope.current())
+                                && PerSource.of(now.perSource(), group).isPresent())
+                .toList();
+    }
+
+    @Override
+    public List<Labels> sourcesOverLimit() {
+        return RequestScope.current().isPresent() ? List.of() : overLimit.get();
     }
 
     @Override
@@ -75,20 +208,7 @@ public record LoadedRuleSource(
                                 scope.isPresent()
                                         && each.owner().filter(scope.get()::includes).isPresent())
                         .limit(MAX_REJECTIONS)
-                        .map(each ->
-                                new Cause(
-                                        Reason.RELOAD_FAILED,
-                                        "%s was rejected, so %s: %s"
-                                                .formatted(
-                                                        each.id(),
-                                                        each.lastValidRuns()
-                                                                ? "its last valid version is in"
-                                                                        + " force"
-                                                                : "none of it is in force",
-                                                        each.reason()
-                                                                .lines()
-                                                                .findFirst()
-                                                                .orElse(""))));
+                        .map(each -> new Cause(Reason.RELOAD_FAILED, clause(each)));
         return Stream.concat(
                         ScopeNotes.of(
                                 alerts, scope.map(teams::fragments).orElseGet(teams::fragments))

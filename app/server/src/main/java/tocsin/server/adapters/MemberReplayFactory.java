@@ -2,9 +2,14 @@ package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.config.storages.internal.PlainRules;
 import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.internal.ShiftOverride;
+import tocsin.outbox.OutboxTerms;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
@@ -34,6 +39,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -52,6 +58,7 @@ public record MemberReplayFactory(
         Supplier<ReplayStorages> storages,
         ExplainSource all,
         UnaryOperator<List<Alert>> relabel,
+        Rosters rosters,
         String externalUrl)
         implements ReplayResource.ReplayFactory {
     @Override
@@ -62,16 +69,42 @@ public record MemberReplayFactory(
         RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
         PipelineConfig runs = now.routing().pipeline();
         Optional<Scope> scope = RequestScope.current();
-        List<RuleGroupSpec> running = running();
+        Map<Boolean, List<RuleGroupSpec>> byPlainness =
+                running().stream()
+                        .collect(
+                                Collectors.partitioningBy(group ->
+                                        group.rules().stream()
+                                                .allMatch(rule ->
+                                                        PlainRules.isPlain(
+                                                                now.own().storages(),
+                                                                group,
+                                                                rule))));
+        List<RuleGroupSpec> running = byPlainness.getOrDefault(true, List.of());
+        List<String> leftOut =
+                byPlainness.getOrDefault(false, List.of()).stream()
+                        .map(RuleGroupSpec::name)
+                        .toList();
         ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
-        var before = new Change(running, settings, Optional.of(runs));
+        List<ShiftOverride> overrides =
+                rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
+        var before =
+                new Change(
+                        running,
+                        settings,
+                        Optional.of(runs),
+                        now.onCall(),
+                        overrides,
+                        now.perSource(),
+                        leftOut);
         long chargedBefore = RequestMemory.charged();
         List<RuleGroupSpec> groups =
                 rules.map(text -> groups(text, running, scope)).orElse(running);
         Optional<SubmittedRouting> submitted =
                 routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
-        PipelineConfig routes =
-                submitted.map(read -> read.pipeline().with(runs.outbox())).orElse(runs);
+        OnCallConfig onCall =
+                rosters.withCalendars(submitted.map(SubmittedRouting::onCall).orElse(now.onCall()));
+        OutboxTerms terms = onCall.addTeamPolicies(config.serverRouting().pipeline().outbox());
+        PipelineConfig routes = submitted.map(read -> read.pipeline().with(terms)).orElse(runs);
         var options =
                 new EngineOptions(
                         ParserOptions.SERVER,
@@ -100,7 +133,14 @@ public record MemberReplayFactory(
                         System::nanoTime);
         return new ReplayRequest(
                 input,
-                new Change(groups, settings, Optional.of(routes)),
+                new Change(
+                        groups,
+                        settings,
+                        Optional.of(routes),
+                        onCall,
+                        overrides,
+                        now.perSource(),
+                        leftOut),
                 range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,
                 submitted.map(SubmittedRouting::printed),

@@ -4,7 +4,6 @@ import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSpec;
 import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.explain.RuleSource;
@@ -55,10 +54,7 @@ public record MemberTrials(
         return new RuleChecker(
                 target,
                 data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
-                group.rules().stream()
-                        .filter(RuleSpec.Recording.class::isInstance)
-                        .map(RuleSpec::name)
-                        .collect(Collectors.toSet()));
+                group.rules());
     }
 
     private static AlertRouting routing(Configuration loaded) {
@@ -101,8 +97,8 @@ public record MemberTrials(
         Change now = running.after();
         return new ReplayRequest(
                 input,
-                new Change(List.of(draft), now.settings(), now.routing()),
-                Optional.of(new Change(stored, now.settings(), now.routing())),
+                now.with(List.of(draft)),
+                Optional.of(now.with(stored)),
                 Optional.empty(),
                 Optional.empty(),
                 RequestMemory.charged(),

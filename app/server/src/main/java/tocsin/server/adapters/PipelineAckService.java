@@ -3,8 +3,10 @@ package tocsin.server.adapters;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
+import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
+import tocsin.receipt.internal.Replies;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.member.alerts.PipelinePart;
 
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -73,6 +76,13 @@ public final class PipelineAckService implements AckService {
                 firing(pipeline, id)
                         .map(alert -> pipeline.acks().withdraw(alert, by))
                         .orElseGet(() -> CompletableFuture.completedFuture(false)));
+    }
+
+    /// Acknowledges the alerts of the call or message that a reply names.
+    public Replies.Result reply(Set<Place> places, String replyKey, String comment)
+            throws InterruptedException {
+        return order(
+                pipeline -> pipeline.unwrap(Replies.class).acknowledge(places, replyKey, comment));
     }
 
     private <T> T order(Function<AlertPipeline, CompletionStage<T>> order)

@@ -25,6 +25,8 @@ import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
+import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.internal.Ticket;
 import tocsin.server.api.scopes.TeamRouting;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.member.alerts.PipelinePart;
@@ -47,6 +49,9 @@ import java.util.stream.Stream;
 /// Implements the outbox API on the pipeline's loop. Test notifications are sent on the caller's
 /// thread, and bypass the queue and the notification log.
 public final class PipelineOutboxService implements OutboxService {
+    /// A phone rings for a minute.
+    private static final Duration OUTCOME_WAIT = Duration.ofSeconds(75);
+
     /// The number of past notifications that are searched for groups.
     private static final int MAX_PAST = 500;
 
@@ -143,6 +148,14 @@ public final class PipelineOutboxService implements OutboxService {
         Instant now = Instant.now();
         long start = System.nanoTime();
         Delivery delivery = integration.notifier().send(TestMessage.firing(receiver, now));
+        Optional<FollowUp> followUp =
+                integration
+                        .notifier()
+                        .unwrap(FollowUp.class)
+                        .filter(found -> !(found instanceof FollowUp.Alarm));
+        if (followUp.isPresent() && delivery instanceof Delivery.Delivered accepted) {
+            delivery = outcome(followUp.get(), accepted);
+        }
         var took = Duration.ofNanos(System.nanoTime() - start);
         if (delivery instanceof Delivery.Delivered(Map<String, String> data, String _)
                 && integration.closesIncidents()) {
@@ -151,6 +164,27 @@ public final class PipelineOutboxService implements OutboxService {
         }
         return new Tested(
                 new Place(receiver, integration.name(), integration.index()), delivery, took);
+    }
+
+    /// Waits for the outcome of a call or an SMS.
+    private static Delivery outcome(FollowUp followUp, Delivery.Delivered accepted)
+            throws InterruptedException {
+        Optional<Ticket> ticket = Ticket.in(accepted.receiverData());
+        if (ticket.isEmpty()) {
+            return accepted;
+        }
+        long deadline = System.nanoTime() + OUTCOME_WAIT.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            Thread.sleep(Duration.ofSeconds(1));
+            if (followUp.poll(ticket.get().id())
+                    instanceof FollowUp.Ended(var state, String text)) {
+                return state.failure().isPresent()
+                        ? new Delivery.Refused(Delivery.Reason.OTHER, text)
+                        : new Delivery.Delivered(Map.of(), text);
+            }
+        }
+        return new Delivery.Delivered(
+                Map.of(), accepted.reply() + "; the outcome is not known yet");
     }
 
     @Override

@@ -17,6 +17,7 @@ import tocsin.server.storages.StoragesPart;
 import tocsin.server.ui.graph.QueryResult;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -63,6 +64,11 @@ public record ShadowedRules(RulesPart rules, StoragesPart storages, ActiveConfig
     @Override
     public boolean readsEmbeddedStore(RuleGroupSpec group) {
         return storages.consoleQueries().storageOf(group).equals(Storages.LOCAL);
+    }
+
+    @Override
+    public Duration queryOffset(RuleGroupSpec group) {
+        return group.queryOffset().orElse(config.own().evaluation().queryOffset());
     }
 
     @Override

@@ -3,6 +3,7 @@ package tocsin.server.adapters;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.labels.Scope;
+import tocsin.oncall.internal.OnCallConfig;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.reload.ConfigReader;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 /// The routing that a replay tries, merged as it would be if it were in force.
 ///
 /// @param printed the submitted text without its secrets
-record SubmittedRouting(PipelineConfig pipeline, String printed) {
+record SubmittedRouting(PipelineConfig pipeline, OnCallConfig onCall, String printed) {
     /// Without a scope, the text replaces `alertmanager.yml`. With one, it replaces the routes of
     /// that team, and is trusted no more than they are.
     ///
@@ -35,7 +36,9 @@ record SubmittedRouting(PipelineConfig pipeline, String printed) {
                                 each.source().scope().isPresent() || !each.source().standalone())
                         .toList();
         return new SubmittedRouting(
-                file.withFragments(teams, config.scopes()).pipeline(), file.printed());
+                file.withFragments(teams, config.scopes()).pipeline(),
+                config.current().onCall(),
+                file.printed());
     }
 
     private static SubmittedRouting ofTeam(
@@ -87,6 +90,7 @@ record SubmittedRouting(PipelineConfig pipeline, String printed) {
                         .toList();
         return new SubmittedRouting(
                 config.serverRouting().withFragments(fragments, config.scopes()).pipeline(),
+                config.serverOnCall().with(List.of(compiled.onCall())),
                 submitted.printed());
     }
 }

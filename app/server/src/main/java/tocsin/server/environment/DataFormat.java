@@ -13,9 +13,16 @@ import tocsin.mesh.Mesh;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.DutySchema;
+import tocsin.oncall.internal.AnnouncedSchema;
+import tocsin.oncall.internal.CalendarSchema;
+import tocsin.oncall.internal.FetchSchema;
+import tocsin.oncall.internal.HeartbeatSchema;
+import tocsin.oncall.internal.OverrideSchema;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.HoldSchema;
+import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.configs.HistorySchema;
@@ -58,6 +65,7 @@ public final class DataFormat {
                         new AckSchema(Duration.ZERO),
                         new AlertSchema(Duration.ZERO),
                         new BacklogSchema(Duration.ZERO),
+                        new HoldSchema(),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DutySchema(),
@@ -70,7 +78,13 @@ public final class DataFormat {
                         new ObservationSchema(),
                         new NotebookSchema(),
                         new OutboxSchema(),
+                        new OverrideSchema(),
+                        new HeartbeatSchema(),
+                        new AnnouncedSchema(),
+                        new CalendarSchema(),
+                        new FetchSchema(),
                         new PauseSchema(),
+                        new ReceiptSchema(),
                         new RecurringSchema(),
                         new SilenceSchema(Duration.ZERO)));
         return maps;

@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.History;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.server.flags.Options;
@@ -23,6 +24,7 @@ public record ProcessOutputs(
         AlertmanagersPart alertmanagers,
         ProcessMetrics metrics,
         Options.Shadow shadow,
+        Calendars.Loader calendars,
         Lifecycle lifecycle)
         implements Outputs {
     @Override

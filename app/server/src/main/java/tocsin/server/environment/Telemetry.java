@@ -173,6 +173,11 @@ public final class Telemetry implements AutoCloseable {
         }
 
         @Override
+        public <T> Optional<T> unwrap(Class<T> type) {
+            return plain.unwrap(type);
+        }
+
+        @Override
         public boolean recordsOnly() {
             return plain.recordsOnly();
         }

@@ -8,13 +8,18 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.RuleFiles;
+import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.Restoration;
@@ -83,9 +88,7 @@ public final class ConfigReader {
 
         this.ruleFiles =
                 new Quarantine(
-                        options.storage().path().resolve("rule-files"),
-                        RuleTemplates.checking(this::check),
-                        InstantSource.system());
+                        options.storage().path().resolve("rule-files"), InstantSource.system());
         this.reader =
                 new AlertmanagerFile(
                         new MatcherParser(options.matchers(), "config"), externalUrl, network);
@@ -117,10 +120,13 @@ public final class ConfigReader {
         String written = versionOfMainFiles();
         versionRead = written + WatchedFiles.version(globs);
         String text = text(file);
-        TocsinFile.Read tocsin =
+        String ownText = own.isPresent() ? text(own.get()) : "";
+        WithOnCall<TocsinFile.Read> ownFile =
                 own.isPresent()
-                        ? TocsinFile.read(own.get(), text(own.get()), problems).with(this::flagged)
-                        : TocsinFile.Read.DEFAULTS.with(this::flagged);
+                        ? WithOnCall.read(
+                                sections -> TocsinFile.read(own.get(), ownText, problems, sections))
+                        : new WithOnCall<>(TocsinFile.Read.DEFAULTS, OnCallConfig.NONE);
+        TocsinFile.Read tocsin = ownFile.value().with(this::flagged);
         var globs = new ArrayList<>(ruleGlobs);
         globs.addAll(tocsin.ruleFiles());
         ruleGlobsRead = List.copyOf(globs);
@@ -143,6 +149,9 @@ public final class ConfigReader {
         problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));
 
         List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
+        List<PerSource> perSource =
+                own.map(path -> PerSource.read(path, ownText)).orElse(List.of());
+        checkPerSource(perSource, rules, tocsin, problems);
         List<TeamDocument> ofTeams = TeamFiles.read(tocsin.scopes(), globs, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {
             throw new StartException(problems.report().strip());
@@ -162,7 +171,9 @@ public final class ConfigReader {
                 tocsin,
                 rules,
                 RuleEngineYaml.print(tocsin, globs),
-                ofTeams);
+                ofTeams,
+                perSource,
+                ownFile.onCall());
     }
 
     /// Records that a configuration is being put in force, and applies its `destinations`.
@@ -174,11 +185,45 @@ public final class ConfigReader {
 
     private List<RuleGroupSpec> rules(
             List<String> files, TocsinFile.Read tocsin, Problems problems) {
+        var check =
+                new StorageSyntax(RuleTemplates.checking(this::check), tocsin.storages(), false);
         if (tocsin.evaluation().quarantine()) {
-            return ruleFiles.read(files, problems);
+            return ruleFiles.read(files, check, problems);
         }
         ruleFiles.release();
-        return RuleFiles.read(files, RuleTemplates.checking(this::check), problems);
+        return RuleFiles.read(files, check, problems);
+    }
+
+    private void checkPerSource(
+            List<PerSource> entries,
+            List<RuleGroupSpec> rules,
+            TocsinFile.Read tocsin,
+            Problems problems) {
+        for (PerSource entry : entries) {
+            List<RuleGroupSpec> selected =
+                    rules.stream()
+                            .filter(group ->
+                                    PerSource.of(entries, group).equals(Optional.of(entry)))
+                            .toList();
+            if (selected.isEmpty()) {
+                LOG.atWarn()
+                        .addKeyValue("file", entry.file())
+                        .log("An entry of per_source selects no rule group");
+            }
+            for (RuleGroupSpec group : selected) {
+                if (tocsin.storages().of(group).equals(Storages.LOCAL)) {
+                    continue;
+                }
+                problems.add(
+                        new Problems.Problem(
+                                String.valueOf(own.orElse(file)),
+                                entry.line(),
+                                "evaluation.per_source",
+                                ("the group \"%s\" of %s reads a remote storage, but sources are"
+                                     + " found and kept apart only in the embedded store")
+                                        .formatted(group.name(), group.file())));
+            }
+        }
     }
 
     private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {

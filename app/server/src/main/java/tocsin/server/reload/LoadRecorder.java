@@ -8,6 +8,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.explain.LoadFailures;
 import tocsin.server.explain.LoadFailures.Failure;
 import tocsin.server.explain.LoadFailures.MissingRule;
+import tocsin.server.explain.RuleName;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.yaml.Problems;
 
@@ -18,16 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Records failed reloads and quarantined rule files in the history, for explanations.
 public final class LoadRecorder {
-    /// Finds the names of rules even in a file that is no valid YAML.
-    private static final Pattern RULE =
-            Pattern.compile(
-                    "(?m)(?:^[ \\t-]*|[{,][ \\t]*)[\"']?(alert|record)[\"']?[ \\t]*:["
-                            + " \\t]+[\"']?([^\"',}#\\r\\n]{1,256})");
 
     private static final int MAX_ERRORS = 3;
 
@@ -121,14 +116,11 @@ public final class LoadRecorder {
                         .collect(Collectors.toSet());
         return files.stream()
                 .flatMap(file ->
-                        RULE.matcher(text(file))
-                                .results()
-                                .map(found ->
+                        RuleName.in(text(file))
+                                .map(rule ->
                                         new MissingRule(
-                                                found.group(2).strip(),
-                                                found.group(1).equals("alert"),
-                                                file.toString())))
-                .filter(rule -> !rule.name().isEmpty() && !loaded.contains(rule.name()))
+                                                rule.name(), rule.isAlert(), file.toString())))
+                .filter(rule -> !loaded.contains(rule.name()))
                 .distinct()
                 .toList();
     }

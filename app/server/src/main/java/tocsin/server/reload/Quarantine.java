@@ -30,19 +30,19 @@ final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
     private final LastValidFiles lastValid;
-    private final ExpressionSyntax syntax;
+
     private final InstantSource clock;
     private final Map<String, Instant> since = new HashMap<>();
     private volatile List<Quarantined> quarantined = List.of();
 
-    Quarantine(Path folder, ExpressionSyntax syntax, InstantSource clock) {
+    Quarantine(Path folder, InstantSource clock) {
         this.lastValid = new LastValidFiles(folder);
-        this.syntax = syntax;
+
         this.clock = clock;
     }
 
     /// Returns the groups to run. Only an invalid glob fails the load.
-    List<RuleGroupSpec> read(List<String> globs, Problems problems) {
+    List<RuleGroupSpec> read(List<String> globs, ExpressionSyntax syntax, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         var bad = new ArrayList<Quarantined>();
         for (FileRead read : RuleFiles.readEach(RuleFiles.find(globs, problems), syntax)) {
@@ -51,7 +51,7 @@ final class Quarantine {
                 lastValid.write(absoluteName(read), read.text());
                 groups.addAll(read.groups());
             } else {
-                groups.addAll(lastGood(read, bad));
+                groups.addAll(lastGood(read, syntax, bad));
             }
         }
         quarantined = List.copyOf(bad);
@@ -72,7 +72,8 @@ final class Quarantine {
         return read.file().toAbsolutePath().normalize().toString();
     }
 
-    private List<RuleGroupSpec> lastGood(FileRead read, List<Quarantined> into) {
+    private List<RuleGroupSpec> lastGood(
+            FileRead read, ExpressionSyntax syntax, List<Quarantined> into) {
         String name = read.file().toString();
         String reason =
                 read.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));

@@ -32,13 +32,18 @@ public final class ConsoleQueries implements Queries {
 
     @Override
     public String storageOf(RuleGroupSpec group) {
-        return loaded.config().of(group.file(), group.name());
+        return loaded.config().of(group);
     }
 
     /// What a group's rules read.
     public Queries.Storage readBy(RuleGroupSpec group) {
-        ConfinableQueries storage = storage(storageOf(group));
-        return group.scope().map(storage::forRulesOf).orElse(storage);
+        return storage(storageOf(group)).readBy(group);
+    }
+
+    /// The part of the embedded store that a group's rules may read.
+    public Queries.Storage embeddedFor(RuleGroupSpec group) {
+        ConfinableQueries storage = storage(Storages.LOCAL);
+        return group.scope().map(storage::confinedTo).orElse(storage);
     }
 
     /// A view for requests, whose queries read only what is in the scope of the request.

@@ -10,6 +10,8 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
 import tocsin.promql.value.FloatHistogram;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.api.prometheus.Numbers;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
@@ -28,8 +30,8 @@ public record EngineQueries(Engine engine) implements ConfinableQueries {
     }
 
     @Override
-    public Queries.Storage forRulesOf(Scope scope) {
-        return new EngineQueries(engine.forRulesOf(scope));
+    public Queries.Storage readBy(RuleGroupSpec group) {
+        return new EngineQueries(SourceGroups.engineOf(group, engine));
     }
 
     @Override

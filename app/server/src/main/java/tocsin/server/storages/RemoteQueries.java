@@ -7,6 +7,7 @@ import tocsin.promql.ast.Printer;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.parse.Parser;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 import tocsin.server.ui.graph.QueryResult.Point;
@@ -62,7 +63,11 @@ public final class RemoteQueries implements ConfinableQueries {
     }
 
     @Override
-    public Queries.Storage forRulesOf(Scope team) {
+    public Queries.Storage readBy(RuleGroupSpec group) {
+        return group.scope().map(this::forRulesOf).orElse(this);
+    }
+
+    private Queries.Storage forRulesOf(Scope team) {
         return target.multiTenant()
                 ? confinedTo(team)
                 : new RemoteQueries(

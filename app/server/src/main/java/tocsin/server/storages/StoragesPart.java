@@ -18,6 +18,7 @@ import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.SeriesSource;
@@ -44,6 +45,7 @@ import tocsin.storage.remote.RemoteExpressions;
 import tocsin.storage.replication.CoverageWarnings;
 
 import java.io.IOException;
+import java.nio.channels.Selector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -258,7 +260,7 @@ public final class StoragesPart {
                                         storage,
                                         new RemoteReadSource(
                                                 settings, transport.forTenants(scope), clock),
-                                        UnlabelledSource.of(store.store(), scope))
+                                        recordedOfTenant(scope))
                         : scope ->
                                 withRecordedSeries(
                                         storage,
@@ -266,6 +268,15 @@ public final class StoragesPart {
                                         ScopedSource.of(store.store(), scope));
         return new PartitionedStorage(
                 withRecordedSeries(storage, all, store.store()), parts, !storage.multiTenant());
+    }
+
+    /// A tenant's series in the embedded store lack its label, so that they join with those in a
+    /// multi-tenant storage. Those of several tenants keep it.
+    private SeriesSource recordedOfTenant(Scope scope) {
+        SeriesSource series = ScopedSource.of(store.store(), scope);
+        return scope.onlyValue().isPresent()
+                ? new HiddenLabels(series, List.of(scope.label()))
+                : series;
     }
 
     private SenderTransport transport(HttpSettings http, MemoryUse use) throws StartException {
@@ -300,10 +311,11 @@ public final class StoragesPart {
                         query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
         var remote =
                 new RemoteExpressions(
-                        settings,
-                        transport(query.http(), MemoryUse.RULE_EVALUATION),
-                        queries.language(),
-                        memory.pool(MemoryUse.RULE_EVALUATION));
+                                settings,
+                                transport(query.http(), MemoryUse.RULE_EVALUATION),
+                                queries.language(),
+                                memory.pool(MemoryUse.RULE_EVALUATION))
+                        .in(query.language());
         Expressions expressions = multiTenant ? remote.withTenants() : remote;
         var target =
                 new Forwarding.Target(
@@ -319,7 +331,7 @@ public final class StoragesPart {
         return new Side(
                 sink -> new Served(expressions, sink, templates),
                 Optional.empty(),
-                Optional.of(target));
+                Optional.of(target).filter(_ -> !query.language().readsLogs()));
     }
 
     /// The current storages, for one replay.

@@ -91,6 +91,11 @@ final class GrpcTransport implements OtlpExporter.Transport {
             throws IOException, GeneralSecurityException {
         var connector = new ClientConnector();
         connector.setSelectors(1);
+        // Jetty's defaults would end a call before its configured timeout.
+        if (settings.timeout().compareTo(connector.getIdleTimeout()) > 0) {
+            connector.setIdleTimeout(settings.timeout());
+        }
+        connector.setConnectTimeout(settings.timeout());
         connector.setSslContextFactory(tls(settings.tls()));
         var client = new HttpClient(new HttpClientTransportOverHTTP2(new HTTP2Client(connector)));
         client.setFollowRedirects(false);

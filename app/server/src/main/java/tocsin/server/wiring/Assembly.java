@@ -8,8 +8,11 @@ import tocsin.config.Scopes;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.ShadowedRules;
+import tocsin.server.api.tocsin.OnCallTokens;
+import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.environment.AlertmanagersPart;
 import tocsin.server.environment.DataDirectory;
 import tocsin.server.environment.Networks;
@@ -90,11 +93,21 @@ public final class Assembly {
         var alertmanagers = AlertmanagersPart.open(options, first.own(), lifecycle, registry);
         Lifecycle ofStorages = lifecycle.opened("storages", new Lifecycle());
         var outputs =
-                new ProcessOutputs(telemetry, alertmanagers, process, options.shadow(), lifecycle);
+                new ProcessOutputs(
+                        telemetry,
+                        alertmanagers,
+                        process,
+                        options.shadow(),
+                        new CalendarDownloads(network),
+                        lifecycle);
         var environment =
                 new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
         Member member = Member.open(settings, environment, config);
 
+        security.admit(
+                new OnCallTokens(
+                        member.onCall().heartbeats(),
+                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters()));
         alertmanagers.recordIn(member.pipeline().rejectedAlerts());
         var storages = new StoragesPart(member, settings, budget, ofStorages, registry);
         Map<String, Served> served = storages.use(first.own().storages());
@@ -102,7 +115,14 @@ public final class Assembly {
         var shadowRules =
                 ShadowRulesPart.open(
                         member.mesh(), shadowed, first.own(), budget, lifecycle, registry);
-        ConsolePart console = ConsolePart.open(member.mesh(), member.pipeline().modes(), lifecycle);
+        ConsolePart console =
+                ConsolePart.open(
+                        member,
+                        () ->
+                                !options.kubernetes().isEmpty()
+                                        && config.scopes().enabled()
+                                        && !security.requiresAuthentication(),
+                        lifecycle);
         registry.register(new TeamMetrics(member.teams()));
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
 

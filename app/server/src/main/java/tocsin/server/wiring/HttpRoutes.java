@@ -7,6 +7,7 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
@@ -73,14 +74,17 @@ import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.api.tocsin.EvaluationsResource;
 import tocsin.server.api.tocsin.ExplainResource;
+import tocsin.server.api.tocsin.HeartbeatsResource;
 import tocsin.server.api.tocsin.HistoryResource;
 import tocsin.server.api.tocsin.Inbox;
 import tocsin.server.api.tocsin.NoiseResource;
+import tocsin.server.api.tocsin.OpsgeniePingResource;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.api.tocsin.SchedulesResource;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.api.tocsin.ShadowRulesResource;
@@ -112,7 +116,9 @@ import tocsin.server.storages.StoragesPart;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
+import tocsin.server.ui.actions.TwilioResource;
 import tocsin.server.ui.editor.RuleEditor;
+import tocsin.server.ui.oncall.OnCallPage;
 import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
@@ -181,12 +187,21 @@ record HttpRoutes(
                         storages::forReplay,
                         recorded(),
                         alerts -> RuleAlertSink.labelled(member.config().own(), alerts),
+                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters(),
                         externalUrl);
         pages.addAll(
                 UserInterface.pages(
                         shown(inbox, outbox, making),
                         Optional.of(shadowRules.shadow()),
-                        ruleEditor(making)));
+                        ruleEditor(making),
+                        Optional.of(
+                                new OnCallPage.Ports(
+                                        member.pipeline()
+                                                .pipeline()
+                                                .unwrap(OnCallHost.class)
+                                                .rosters(),
+                                        member.onCall().calendars(),
+                                        member.pipeline().loop()))));
         pages.add(
                 new ClusterResource(
                         member.mesh()::inDetail,
@@ -198,6 +213,10 @@ record HttpRoutes(
         pages.add(new ShadowResource(member.pipeline().shadow()));
         pages.add(new ShadowRulesResource(shadowRules.shadow()));
         pages.add(slackActions());
+        pages.add(
+                new TwilioResource(
+                        () -> member.pipeline().config().pipeline().receivers(),
+                        new PipelineAckService(member.pipeline())::reply));
         pages.add(
                 new BackupResource(
                         new BackupSource(
@@ -297,6 +316,14 @@ record HttpRoutes(
         pages.add(new SilenceResource(alerting));
         pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
         pages.add(new PolicyResource(silences()));
+        pages.add(
+                new SchedulesResource(
+                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters(),
+                        member.pipeline().loop()));
+        var heartbeats =
+                new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
+        pages.add(heartbeats);
+        pages.add(new OpsgeniePingResource(heartbeats));
         pages.add(new AcksResource(acks(), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
         pages.add(new NoiseResource(explain.source(), matchers));
@@ -363,15 +390,22 @@ record HttpRoutes(
     }
 
     private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
-        var data = new LoadedRuleSource(ruleStatus(), storages.consoleQueries(), member.config());
+        var data = ruleSource();
         var trials = new MemberTrials(member.config(), data, reads().descriptions(), making);
         return configApi().map(configs -> new RuleEditor(configs, trials, replays));
     }
 
     private ExplainService explainService() {
-        return new ExplainService(
-                new RequestExplainSource(recorded()),
-                new LoadedRuleSource(ruleStatus(), storages.consoleQueries(), member.config()));
+        return new ExplainService(new RequestExplainSource(recorded()), ruleSource());
+    }
+
+    private LoadedRuleSource ruleSource() {
+        return new LoadedRuleSource(
+                ruleStatus(),
+                storages.consoleQueries(),
+                member.config(),
+                member.rules().storages().lateArrivals(),
+                member::sourcesOverLimit);
     }
 
     private PipelineExplainSource recorded() {

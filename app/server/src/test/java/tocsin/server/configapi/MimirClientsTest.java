@@ -258,9 +258,14 @@ class MimirClientsTest {
         eventually(() ->
                 assertThat(
                                 client.json("/mimir/prometheus/api/v1/query?query=added")
-                                        .at("/data/result/0/metric/tenant")
-                                        .asText())
-                        .isEqualTo("grafana"));
+                                        .at("/data/result/0/metric"))
+                        .hasToString("{\"__name__\":\"added\"}"));
+        eventually(() ->
+                assertThat(
+                                cluster.as("root")
+                                        .json("/api/v1/query?query=added")
+                                        .findValuesAsText("tenant"))
+                        .containsExactly("grafana"));
         eventually(() ->
                 assertThat(
                                 client.json("/mimir/prometheus/api/v1/alerts")
@@ -395,7 +400,10 @@ class MimirClientsTest {
 
         String query = "/mimir/prometheus/api/v1/query?query=pushed";
         eventually(() ->
-                assertThat(client.json(query).findValuesAsText("tenant"))
+                assertThat(client.json(query).at("/data/result/0/metric"))
+                        .hasToString("{\"__name__\":\"pushed\"}"));
+        eventually(() ->
+                assertThat(cluster.as("root").json(query).findValuesAsText("tenant"))
                         .containsExactly("pusher"));
         eventually(() ->
                 assertThat(client.of("pusher|other").json(query).at("/data/result")).hasSize(1));

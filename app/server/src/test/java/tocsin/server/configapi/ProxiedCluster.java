@@ -105,6 +105,7 @@ final class ProxiedCluster implements AutoCloseable {
                                 "--web.config.file=" + folder.resolve("web.yml"),
                                 "--storage.path=" + data(member),
                                 "--web.route-prefix=" + PREFIX,
+                                "--web.enable-otlp-receiver",
                                 "--web.listen-address=" + web.get(member),
                                 "--cluster.listen-address="
                                         + (mesh.size() == 1 ? "" : mesh.get(member))));

@@ -15,6 +15,7 @@ import tocsin.config.RoutingFragment;
 import tocsin.config.TocsinFile;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -106,6 +107,21 @@ final class ExamplesTest {
                             text,
                             RuleTemplates.checking(
                                     query -> Parser.parse(query, ParserOptions.SERVER)),
+                            problems);
+            case "rules/logs.yml" ->
+                    RuleFile.read(
+                            name,
+                            text,
+                            new StorageSyntax(
+                                    RuleTemplates.checking(
+                                            query -> Parser.parse(query, ParserOptions.SERVER)),
+                                    TocsinFile.read(
+                                                    file,
+                                                    "storages: [{name: logs, query: {urls:"
+                                                        + " ['http://logs'], language: logsql}}]",
+                                                    problems)
+                                            .storages(),
+                                    false),
                             problems);
             case "tests.yml" -> TestFileReader.read(file, text, problems);
             default ->

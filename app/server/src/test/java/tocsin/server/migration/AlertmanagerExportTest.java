@@ -76,6 +76,31 @@ class AlertmanagerExportTest {
     }
 
     @Test
+    void uploadedConfigurationIsListedWithoutItsContent() throws Throwable {
+        try (var site = new Installation(root)) {
+            Endpoint member = site.tocsin("data", "--web.enable-config-api");
+            String rules = "/mimir/prometheus/config/v1/rules/hosts";
+            for (String name : List.of("disks", "deleted")) {
+                member.send(
+                        "POST", rules, "{name: " + name + ", rules: [{alert: A, expr: up == 0}]}");
+            }
+            member.send("DELETE", rules + "/deleted", "");
+            member.send(
+                    "POST",
+                    "/mimir/api/v1/alerts",
+                    "alertmanager_config: '{route: {receiver: hunter2}, receivers: [{name:"
+                            + " hunter2}]}'");
+            site.stop(member);
+        }
+        assertThat(export())
+                .startsWith("0 ")
+                .contains(
+                        "Warning: Uploaded routes api:///alertmanager_config are not exported",
+                        "Warning: Uploaded rule group api:///hosts/disks is not exported")
+                .doesNotContain("deleted", "hunter2");
+    }
+
+    @Test
     void aSecondSwitchKeepsNothingThatAlertmanagerHasDropped() throws Throwable {
         try (var site = new Installation(root)) {
             Endpoint member = site.tocsin("data");

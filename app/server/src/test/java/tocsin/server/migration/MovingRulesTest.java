@@ -59,6 +59,8 @@ class MovingRulesTest {
                 for: 1h
               - alert: Quiet
                 expr: last_over_time(queue_length[1h]) > 1000
+              - alert: Join
+                expr: last_over_time(disk_full[1h]) + ignoring (disk) group_left sum by (job, instance) (last_over_time(disk_full[1h])) > 9
               - alert: Threshold
                 expr: last_over_time(queue_length{queue="mail"}[1h]) > %s
               - alert: Aggregated
@@ -115,6 +117,7 @@ class MovingRulesTest {
                                         "Quiet rule different dropped_by_remote_write",
                                         "Dropped rule different dropped_by_remote_write",
                                         "Dropped alert missing dropped_by_remote_write",
+                                        "Join rule different external_label",
                                         "Threshold rule different different_expression",
                                         "Threshold alert extra different_expression",
                                         "Aggregated alert different external_label",

@@ -77,7 +77,17 @@ final class ExampleMember implements AutoCloseable {
                 """);
         Files.writeString(
                 folder.resolve("tocsin.yml"),
-                "rule_files: [rules.yml]\nevaluation: {late_data_tolerance: 0s}");
+                """
+                rule_files: [rules.yml]
+                evaluation: {late_data_tolerance: 0s}
+                on_call:
+                  people: {ana: {notify: [{receiver: team}]}, ben: {notify: [{receiver: team}]}}
+                  heartbeats: {backup: {timeout: 1d}}
+                  schedules:
+                    database:
+                      fallback: team
+                      rotations: [{people: [ana, ben], start: '2020-01-06T09:00', length: 1w}]
+                """);
         Files.writeString(
                 folder.resolve("web.yml"),
                 """
@@ -135,6 +145,14 @@ final class ExampleMember implements AutoCloseable {
             case "replay" -> finishedReplay();
             case "notebooks" -> notebook();
             case "receivers" -> "team";
+            case "heartbeats" -> "backup";
+            case "schedules" -> "database";
+            case "overrides" ->
+                    post(
+                                    API + "/schedules/database/overrides",
+                                    "{\"add\": \"ben\", \"endsAt\": \"2100-01-01T00:00:00Z\"}")
+                            .path("id")
+                            .asText();
             case "label" -> "__name__";
             case "assets" -> "tocsin.css";
             default ->
@@ -224,8 +242,11 @@ final class ExampleMember implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create("http://" + address + path))
                         .header("Authorization", authorization)
                         .header("Sec-Fetch-Site", "same-origin")
-                        .header("X-Scope-OrgID", TENANT)
                         .method(method, HttpRequest.BodyPublishers.ofString(body));
+        // On other routes, it would hide everything that belongs to no tenant.
+        if (path.startsWith("/mimir/") || path.startsWith(API + "/config/")) {
+            request.header("X-Scope-OrgID", TENANT);
+        }
         if (!type.isEmpty()) {
             request.header("Content-Type", type);
         }

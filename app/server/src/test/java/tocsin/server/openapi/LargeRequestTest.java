@@ -260,7 +260,9 @@ final class LargeRequestTest {
                         "Host: " + member.address().getAuthority(),
                         "Authorization: " + ExampleMember.ADMIN,
                         "Sec-Fetch-Site: same-origin",
-                        "X-Scope-OrgID: " + ExampleMember.TENANT,
+                        url.startsWith("/mimir/") || url.contains("/v1/config/")
+                                ? "X-Scope-OrgID: " + ExampleMember.TENANT
+                                : "Accept: */*",
                         "Content-Type: " + operation.bodyType(),
                         "Content-Length: " + body.length,
                         "Connection: close\r\n\r\n");

@@ -158,7 +158,21 @@ trusted_proxy:
         return received.stream().filter(path -> path.contains(TEXT)).count();
     }
 
-    /// A user who is in these groups.
+    /// A user who is in these groups. Sends a form as `curl -d` does.
+    HttpResponse<String> withoutLogin(String method, String path, String authorization)
+            throws Exception {
+        return client.send(
+                HttpRequest.newBuilder(URI.create(member.url() + path))
+                        .header("Authorization", authorization)
+                        .header("Content-Type", ExampleMember.FORM)
+                        .method(
+                                method,
+                                HttpRequest.BodyPublishers.ofString(
+                                        method.equals("GET") ? "" : "ignored"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
     User user(String groups, String... headers) {
         return new User(groups, List.of(headers));
     }

@@ -205,18 +205,23 @@ final class NewerFormatTest {
                 "version " + (supported + 1) + " is newer than the newest known, " + supported);
     }
 
-    @Test
-    void blockChunkEncoding() throws IOException {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "99|chunk encoding 99 is newer than the newest known, 3",
+                "4|XOR2, of the feature xor2-encoding"
+            })
+    void blockChunkEncoding(byte encoding, String reason) throws IOException {
         Path file = inBlock("chunks/000001");
         byte[] bytes =
                 new ByteOut(16)
                         .raw(Files.readAllBytes(file), 0, 8)
                         .uvarint(0)
-                        .u8(NEWER)
-                        .u32(crc(NEWER))
+                        .u8(encoding)
+                        .u32(crc(encoding))
                         .toBytes();
-        assertRefused(
-                Files.write(file, bytes), "chunk encoding 99 is newer than the newest known, 3");
+        assertRefused(Files.write(file, bytes), reason);
     }
 
     @Test

@@ -29,7 +29,7 @@ class QuarantineTest {
 
     @BeforeEach
     void start() {
-        quarantine = new Quarantine(folder.resolve("kept"), SYNTAX, InstantSource.fixed(NOW));
+        quarantine = new Quarantine(folder.resolve("kept"), InstantSource.fixed(NOW));
     }
 
     private void write(String name, String text) throws IOException {
@@ -37,7 +37,7 @@ class QuarantineTest {
     }
 
     private List<String> groups() {
-        return quarantine.read(List.of(folder + "/*.yml"), new Problems()).stream()
+        return quarantine.read(List.of(folder + "/*.yml"), SYNTAX, new Problems()).stream()
                 .map(RuleGroupSpec::name)
                 .toList();
     }

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -123,7 +124,16 @@ class RemoteReplayTest {
 
     @Test
     void aMemberReplaysEachGroupOnItsStorage() throws Throwable {
-        Path config = config("query", "query: {urls: ['" + prometheus.url() + "']}");
+        Path config =
+                config("query", "query: {language: metricsql, urls: ['" + prometheus.url() + "']}");
+        Files.writeString(
+                root.resolve("own.yml"),
+                "groups: [{name: own, rules: [{alert: Own, expr: queue default 0}]}]");
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace("[rules.yml]", "[rules.yml, own.yml]")
+                        .replace("groups: [", "groups: [{group: own, storage: remote}, "));
         try (var site = new Installation(root)) {
             Endpoint member = site.tocsin("member", "--tocsin.config=" + config);
             String range = "{'from':'%s','to':'%s'}".formatted(START, END);
@@ -135,11 +145,17 @@ class RemoteReplayTest {
             String path = "/api/tocsin/v1/replay/" + id;
             eventually(
                     () -> assertThat(member.json(path).path("state").asText()).isEqualTo("done"));
-            assertReport(member.json(path).path("report"));
+            JsonNode report = member.json(path).path("report");
+            assertThat(((ArrayNode) report.path("warnings")).remove(0).asText())
+                    .endsWith("only their storage can do that: own");
+            assertReport(report);
             assertThat(member.json(path).at("/report/after/notifications/firing").asInt())
                     .isEqualTo(4);
             assertThat(member.get("/rules/replay/" + id))
-                    .contains("OverLimit", "early has no samples");
+                    .contains(
+                            "OverLimit",
+                            "early has no samples",
+                            "only their storage can do that: own");
         }
     }
 

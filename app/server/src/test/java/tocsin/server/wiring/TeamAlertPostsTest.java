@@ -29,10 +29,17 @@ final class TeamAlertPostsTest {
     @AutoClose private final HttpClient client = HttpClient.newHttpClient();
 
     private HttpResponse<String> post(Endpoint member, String path, String body) throws Exception {
+        return post(member, path, body, true);
+    }
+
+    private HttpResponse<String> post(Endpoint member, String path, String body, boolean asShop)
+            throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(member.url() + path));
+        if (asShop) {
+            request.header("X-Scope-OrgID", "shop");
+        }
         return client.send(
-                HttpRequest.newBuilder(URI.create(member.url() + path))
-                        .header("Content-Type", "application/json")
-                        .header("X-Scope-OrgID", "shop")
+                request.header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
@@ -100,7 +107,8 @@ final class TeamAlertPostsTest {
                     post(
                             member,
                             "/api/v2/alerts",
-                            "[{'labels':{'alertname':'Second','team':'shop'}},{'labels':{'alertname':'Other','team':'cart'}}]");
+                            "[{'labels':{'alertname':'Second','team':'shop'}},{'labels':{'alertname':'Other','team':'cart'}}]",
+                            false);
 
             assertThat(lifetime(member, "Other")).hasMinutes(5);
             assertThat(response.statusCode()).isEqualTo(503);

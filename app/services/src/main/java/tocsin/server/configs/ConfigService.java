@@ -1,6 +1,7 @@
 package tocsin.server.configs;
 
 import tocsin.labels.Scope;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
@@ -33,6 +34,16 @@ public final class ConfigService {
     private final TeamConfigs teams;
     private final Cluster cluster;
     private final ReentrantLock writing = new ReentrantLock(true);
+
+    private volatile RefusalListener refusals = (_, _, _, _) -> {};
+
+    /// Learns of an uploaded rule group that was refused.
+    public interface RefusalListener {
+        /// Reports one refusal.
+        ///
+        /// @param file the `file` that the group would have had
+        void refused(String file, Optional<Scope> scope, String text, String reason);
+    }
 
     /// What decides whether this member can serve requests.
     ///
@@ -127,6 +138,45 @@ public final class ConfigService {
                             });
                     return List.of(key);
                 });
+    }
+
+    /// Creates or replaces the rule group in a client's text, and reports a refusal to the
+    /// listener.
+    public Change upload(Tenant tenant, String namespace, String text, Edit edit)
+            throws InterruptedException {
+        try {
+            return put(Upload.groupKey(tenant, namespace, text), Content.of(text), edit);
+        } catch (ConfigException e) {
+            if (e.kind() == ConfigException.Kind.INVALID) {
+                refusals.refused(
+                        tenant.filePrefix() + namespace, tenant.scope(label()), text, e.reason());
+            }
+            throw e;
+        }
+    }
+
+    /// Sets who learns of refused uploads.
+    public void onRefusal(RefusalListener listener) {
+        refusals = listener;
+    }
+
+    /// Names the newest change to a group; empty if it is not a stored one.
+    public Optional<String> lastChange(RuleGroupSpec group) {
+        return DocumentKey.of(group)
+                .flatMap(key ->
+                        store.history(key)
+                                .newest()
+                                .map(change ->
+                                        "%s %s (version %s%s)"
+                                                .formatted(
+                                                        change.content().isEmpty()
+                                                                ? "the deletion of"
+                                                                : "an upload of",
+                                                        key,
+                                                        change.id(),
+                                                        change.author().isEmpty()
+                                                                ? ""
+                                                                : ", by " + change.author())));
     }
 
     /// Deletes a document. A rule group must exist.

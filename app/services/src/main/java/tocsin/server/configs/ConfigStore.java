@@ -51,6 +51,16 @@ public final class ConfigStore {
     public record Capacity(long ofTenant, long ofAll) {
         private static final int EARLIER_FACTOR = 4;
 
+        /// The bytes that a tenant may still add. Beyond the limit of all there is a reserve of
+        /// half as much, of which a tenant may hold a quarter of what it leaves free. So large
+        /// tenants cannot shut out small ones.
+        private long room(long factor, long own, long all) {
+            long shared = factor * ofAll - all;
+            return Math.min(
+                    factor * ofTenant - own,
+                    Math.max(shared, (shared + factor * ofAll / 2) / 4 - own));
+        }
+
         /// A running rule takes many times the memory of its text.
         public static Capacity ofHeap(long bytes) {
             return new Capacity(bytes / 128, bytes / 64);
@@ -216,15 +226,12 @@ public final class ConfigStore {
                     "the tenant %s has reached the limit of %d bytes of stored configuration"
                             .formatted(tenant, capacity.ofTenant()));
         }
-        if (growth.current() > 0 && all.current() > capacity.ofAll()) {
+        if (growth.current() > 0 && capacity.room(1, own.current(), all.current()) < 0) {
             throw ConfigException.invalid(
                     "the cluster has reached the limit of %d bytes of stored configuration"
                             .formatted(capacity.ofAll()));
         }
-        long room =
-                Math.min(
-                        Capacity.EARLIER_FACTOR * capacity.ofTenant() - own.earlier(),
-                        Capacity.EARLIER_FACTOR * capacity.ofAll() - all.earlier());
+        long room = capacity.room(Capacity.EARLIER_FACTOR, own.earlier(), all.earlier());
         long excess = Math.min(-room, growth.earlier());
         List<Change> kept = before.merge(added).versions();
         int oldest = kept.size() - 1;

@@ -3,8 +3,10 @@ package tocsin.server.configs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tocsin.labels.Quoting;
+import tocsin.rules.RuleGroupSpec;
 
 import java.util.Comparator;
+import java.util.Optional;
 
 /// Names a stored rule group or, without a namespace, a tenant's Alertmanager configuration.
 public record DocumentKey(Tenant tenant, String namespace, String group)
@@ -26,6 +28,19 @@ public record DocumentKey(Tenant tenant, String namespace, String group)
     public static DocumentKey group(Tenant tenant, String namespace, String group) {
         return new DocumentKey(
                 tenant, checked("namespace", namespace), checked("group name", group));
+    }
+
+    /// The key of a running group; empty if it is not a stored one.
+    static Optional<DocumentKey> of(RuleGroupSpec group) {
+        String file = group.file();
+        int slash = file.indexOf('/', Tenant.SCHEME.length());
+        return file.startsWith(Tenant.SCHEME) && slash >= 0
+                ? Optional.of(
+                        new DocumentKey(
+                                new Tenant(file.substring(Tenant.SCHEME.length(), slash)),
+                                file.substring(slash + 1),
+                                group.name()))
+                : Optional.empty();
     }
 
     /// Returns a name that can be a segment of a URL, and that clients can use as a file name.

@@ -8,7 +8,11 @@ public record Cause(Reason reason, String text) {
     boolean isNoData() {
         return reason.compareTo(Reason.CONDITION_FALSE) < 0
                 || reason == Reason.RELOAD_FAILED
-                || reason == Reason.FILE_QUARANTINED;
+                || reason == Reason.FILE_QUARANTINED
+                || reason == Reason.UPLOAD_REJECTED
+                || reason == Reason.RULE_REMOVED
+                || reason == Reason.SAMPLES_BEHIND
+                || reason == Reason.OUTSIDE_SCOPE;
     }
 
     Cause and(String clause) {

@@ -69,7 +69,11 @@ public record ExplainReport(
         if (counted.size() > dropped) {
             return summarize(counted);
         }
-        Optional<RuleReport> rule = rules.stream().min(Comparator.comparing(RuleReport::state));
+        Optional<RuleReport> rule =
+                rules.stream()
+                        .min(
+                                Comparator.comparing(RuleReport::isFormer)
+                                        .thenComparing(RuleReport::state));
         if (unlisted.isPresent()
                 && rule.filter(found -> found.reason() != Reason.FIRING).isEmpty()) {
             return new Cause(

@@ -10,6 +10,7 @@ import tocsin.labels.Matcher;
 import tocsin.pipeline.Explanation;
 import tocsin.reason.Reason;
 import tocsin.replica.Replication;
+import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
 
@@ -113,9 +114,18 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         List<AlertReport> alerts = reports(candidates, at);
         Set<String> loaded =
                 selected.stream().map(rule -> rule.spec().name()).collect(Collectors.toSet());
-        Stream<RuleReport> missing =
+        List<RuleReport> failed =
                 input.loads().rules(matchers).stream()
-                        .filter(rule -> !loaded.contains(rule.name()));
+                        .filter(rule -> !loaded.contains(rule.name()))
+                        .toList();
+        Set<String> explained = failed.stream().map(RuleReport::name).collect(Collectors.toSet());
+
+        Stream<RuleReport> missing =
+                Stream.concat(
+                        failed.stream(),
+                        input.absent()
+                                .rules(matchers)
+                                .filter(rule -> !explained.contains(rule.name())));
         List<RuleReport> found =
                 Stream.concat(diagnose(selected, input, at).stream(), missing)
                         .limit(MAX_RULES)
@@ -181,14 +191,17 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
 
     private InputDiagnosis input(Optional<Instant> at) throws InterruptedException {
         Instant time = at.orElseGet(source::now);
+        Instant latest = at.orElse(time.plus(Replication.CLOCKS_APART));
+        List<RuleGroupView> groups = rules.groups();
         return new InputDiagnosis(
                 rules,
-                rules.groups(),
+                groups,
                 new RejectionSearch(source.history(), time),
                 new LoadFailures(
                         source.history(),
-                        at.orElse(time.plus(Replication.CLOCKS_APART)),
-                        member -> at.isPresent() || source.isLive(member)));
+                        latest,
+                        member -> at.isPresent() || source.isLive(member)),
+                new AbsentRules(rules, groups, source.history(), latest));
     }
 
     private static List<Cause> notes(

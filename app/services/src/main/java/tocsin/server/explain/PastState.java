@@ -96,6 +96,12 @@ final class PastState {
                 delivered(destination, event);
             }
             case RETRIED, FAILED -> {
+                if (event.description() instanceof Detail.Held(Reason reason, String outcome)) {
+                    statuses.put(
+                            destination,
+                            DeliveryStatus.unreached(event.receiverName(), reason, outcome));
+                    return;
+                }
                 muting.remove(route);
                 Detail.Failed failed =
                         event.description() instanceof Detail.Failed typed
@@ -129,7 +135,7 @@ final class PastState {
             case HELD -> {
                 if (event.group().isEmpty()) {
                     skippedIncident(destination, event);
-                } else {
+                } else if (!Detail.Held.isOutcome(event.description())) {
                     held(destination, route, event);
                 }
             }

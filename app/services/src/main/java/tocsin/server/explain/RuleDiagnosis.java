@@ -12,17 +12,21 @@ import tocsin.rules.AlertState;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupMark;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.explain.RuleReport.State;
 import tocsin.server.explain.RuleSource.Value;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +47,12 @@ record RuleDiagnosis(
         List<Matcher> matchers) {
     /// How long ago a pending alert may have been reset to be mentioned.
     private static final String RESET_RANGE = "1h";
+
+    private static final int MAX_BACKLOGS = 8;
+    private static final Duration MAX_CHANGES_RANGE = Duration.ofHours(3);
+
+    /// How long after its arrival a backlog that was not evaluated explains a quiet rule.
+    private static final Duration RECENT_BACKLOG = Duration.ofHours(6);
 
     private record Outcome(State state, Reason reason, String verdict) {}
 
@@ -74,7 +84,19 @@ record RuleDiagnosis(
                 .anyMatch(labels -> Matcher.all(matchers, labels));
     }
 
-    private static Labels staticLabels(RuleSpec rule) {
+    private String expression() {
+        return expression(group.spec(), rule);
+    }
+
+    /// The text to evaluate for a rule. Its listed query has the matchers of its scope, which would
+    /// name the labels that a source or tenant hides.
+    static String expression(RuleGroupSpec group, RuleView rule) {
+        return SourceGroups.isOfTenant(group) || !SourceGroups.sourceOf(group).isEmpty()
+                ? rule.spec().expression()
+                : rule.query();
+    }
+
+    static Labels staticLabels(RuleSpec rule) {
         Labels all = Labels.of(rule.labels());
         return all.filter(name -> !all.get(name).contains("{{"))
                 .with(Labels.ALERT_NAME, rule.name());
@@ -87,6 +109,11 @@ record RuleDiagnosis(
         } catch (QueryException | IllegalArgumentException e) {
             outcome = failed(String.valueOf(e.getMessage()));
         }
+        List<Cause> mistakes =
+                source.opaqueStorage(group.spec(), spec).isPresent()
+                        ? List.of()
+                        : source.mistakes(spec, input.groups());
+        outcome = withMistakes(outcome, mistakes);
         String owner =
                 group.owner()
                         .filter(_ -> !isPast)
@@ -101,13 +128,44 @@ record RuleDiagnosis(
                 outcome.state(),
                 outcome.reason(),
                 outcome.verdict(),
-                notes(input, outcome));
+                notes(input, outcome, mistakes));
     }
 
-    private List<Cause> notes(InputDiagnosis input, Outcome outcome) {
+    /// Puts a mistake into the verdict if it is what leaves the rule in its state.
+    private static Outcome withMistakes(Outcome outcome, List<Cause> mistakes) {
+        Reason relevant =
+                switch (outcome.state()) {
+                    case INACTIVE, NO_DATA -> Reason.CONDITION_FALSE;
+                    case PENDING -> Reason.PENDING_RESET;
+                    case FAILED, LATE, FIRING -> Reason.UNKNOWN;
+                };
+        return mistakes.stream()
+                .filter(each -> each.reason() == relevant)
+                .findFirst()
+                .map(each ->
+                        new Outcome(
+                                outcome.state(),
+                                relevant == Reason.CONDITION_FALSE
+                                        ? Reason.RULE_MISTAKE
+                                        : outcome.reason(),
+                                outcome.verdict() + "; the rule has a mistake: " + each.text()))
+                .orElse(outcome);
+    }
+
+    private List<Cause> notes(InputDiagnosis input, Outcome outcome, List<Cause> mistakes) {
         var notes = new ArrayList<Cause>();
+        mistakes.stream()
+                .filter(each -> !outcome.verdict().contains(each.text()))
+                .forEach(each ->
+                        notes.add(
+                                new Cause(
+                                        Reason.RULE_MISTAKE,
+                                        spec.name() + " has a mistake: " + each.text())));
+        source.rejectedRules().stream()
+                .filter(file -> file.name().equals(group.spec().file()))
+                .forEach(file -> notes.add(new Cause(Reason.RELOAD_FAILED, file.clause())));
         if (outcome.state() != State.FIRING) {
-            input.rejectedInput(group.spec(), rule.query(), onSeries()).stream()
+            input.rejectedInput(group.spec(), expression(), onSeries()).stream()
                     .filter(cause -> !outcome.verdict().contains(cause.text()))
                     .forEach(cause -> notes.add(new Cause(cause.reason(), "Some " + cause.text())));
             blocked()
@@ -183,7 +241,7 @@ record RuleDiagnosis(
                         .map(state ->
                                 state instanceof AlertState.Firing first
                                         ? firing(first.firedAt(), firing)
-                                        : pending(state.activeAt()))
+                                        : pending(state.activeAt(), input))
                         .orElseGet(() -> inactive(input));
         return withLateSamples(outcome);
     }
@@ -214,7 +272,7 @@ record RuleDiagnosis(
                 .min(Comparator.naturalOrder())
                 .map(since ->
                         firing.isEmpty()
-                                ? pending(since)
+                                ? pending(since, input)
                                 : firing(since.plus(spec.holdFor()), firing))
                 .orElse(inactive);
     }
@@ -225,14 +283,29 @@ record RuleDiagnosis(
     private List<Value> states(String format, String metric, Instant at, Matcher... more) {
         var all = new ArrayList<>(List.of(more));
         all.add(Matcher.equal(Labels.METRIC_NAME, metric));
-        staticLabels(spec).forEachLabel((name, value) -> all.add(Matcher.equal(name, value)));
+        Labels hidden = SourceGroups.sourceOf(group.spec());
+        staticLabels(spec)
+                .without(hidden.toMap().keySet())
+                .forEachLabel((name, value) -> all.add(Matcher.equal(name, value)));
         // The query is confined already, and a multi-tenant storage lacks the label.
         group.spec().scope().ifPresent(scope -> all.remove(scope.matcher()));
         return source
                 .query(group.spec(), format.formatted(LiveData.plain(metric, all)), at)
                 .stream()
+                .map(each -> new Value(withScope(each.labels()), each.value(), each.times()))
                 .filter(each -> LiveData.mayMatch(matchers, each.labels()))
                 .toList();
+    }
+
+    /// Restores the labels that the group's queries do not show.
+    private Labels withScope(Labels result) {
+        var labels = result.toBuilder();
+        group.spec()
+                .scope()
+                .ifPresent(scope ->
+                        scope.onlyValue().ifPresent(value -> labels.set(scope.label(), value)));
+        SourceGroups.sourceOf(group.spec()).forEachLabel(labels::set);
+        return labels.build();
     }
 
     private static Instant activeAt(Value state) {
@@ -253,14 +326,121 @@ record RuleDiagnosis(
 
     private Outcome inactive(InputDiagnosis input) {
         Instant at = input.rejections().at();
+        Optional<String> opaque = source.opaqueStorage(group.spec(), spec);
+        if (opaque.isPresent()) {
+            return new Outcome(
+                    State.INACTIVE,
+                    Reason.NO_RESULT,
+                    "Not firing: the storage %s gave no matching result for %s, which is evaluated every %s, %s in the past"
+                            .formatted(
+                                    opaque.get(),
+                                    rule.query(),
+                                    DurationText.format(group.interval()),
+                                    DurationText.format(source.offset(group.spec()))));
+        }
         Cause cause =
-                input.whyEmpty(group.spec(), rule.query(), onSeries())
-                        .map(found -> withReset(found, at))
-                        .orElseGet(() -> unseen(at));
+                input.whyEmpty(group.spec(), expression(), onSeries())
+                        .map(found ->
+                                withOffset(found, at)
+                                        .or(() -> withBacklog(found, input))
+                                        .orElseGet(() -> withReset(found, at)))
+                        .orElseGet(() -> backlog(input).orElseGet(() -> unseen(at)));
         return new Outcome(
                 cause.isNoData() ? State.NO_DATA : State.INACTIVE,
                 cause.reason(),
                 "Not firing: " + cause.text());
+    }
+
+    private LiveData data(Instant at) {
+        return new LiveData(text -> source.query(group.spec(), text, at), onSeries());
+    }
+
+    /// Reports a condition that is true, but was not at the earlier time that the group reads.
+    private Optional<Cause> withOffset(Cause cause, Instant at) {
+        Duration offset = source.offset(group.spec());
+        if (offset.isZero()
+                || data(at.plus(offset)).probe(expression()).orElse(List.of()).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Cause(
+                        Reason.QUERY_OFFSET,
+                        "the condition is true, but with a query_offset of %s the group reads the samples of %s, and then %s"
+                                .formatted(
+                                        DurationText.format(offset),
+                                        time(at.minus(offset)),
+                                        cause.isNoData() ? "there were none" : "it was not")));
+    }
+
+    private Optional<Cause> withBacklog(Cause cause, InputDiagnosis input) {
+        return cause.reason() == Reason.SAMPLES_BEHIND
+                ? Optional.empty()
+                : backlog(input).map(found -> found.and("now " + cause.text()));
+    }
+
+    /// Reports a condition that was true in samples that arrived too late for a rewind.
+    private Optional<Cause> backlog(InputDiagnosis input) {
+        Instant at = input.rejections().at();
+        return Expressions.parse(expression()).stream()
+                .flatMap(Expressions::selectors)
+                .flatMap(selector -> input.late(group.spec(), selector))
+                .filter(each ->
+                        LiveData.mayMatch(onSeries(), each.series())
+                                && !each.oldest().isAfter(at)
+                                && each.arrived().plus(RECENT_BACKLOG).isAfter(at))
+                .limit(MAX_BACKLOGS)
+                .flatMap(each -> missedIn(each, at).stream())
+                .findFirst();
+    }
+
+    private Optional<Cause> missedIn(LateArrivals.Episode late, Instant at) {
+        Duration reach = source.rewindReach(group);
+        Duration offset = source.offset(group.spec());
+        Instant from = Collections.max(List.of(late.oldest(), at.minus(RECENT_BACKLOG)));
+        Instant to =
+                Collections.min(
+                        List.of(late.newest(), late.arrived().minus(reach).minus(offset), at));
+        if (to.isBefore(from)) {
+            return Optional.empty();
+        }
+        Duration interval = group.interval();
+        String range =
+                DurationText.format(
+                        Duration.between(from, to).plus(interval).truncatedTo(ChronoUnit.MILLIS));
+        long needed = spec.holdFor().dividedBy(interval) + 1;
+        String since =
+                DurationText.format(
+                        Duration.between(from, at).plus(interval).truncatedTo(ChronoUnit.MILLIS));
+        try {
+            boolean missed =
+                    !data(to.plus(offset))
+                                    .evaluate(
+                                            "count_over_time((%s)[%s:%s]) >= %d"
+                                                    .formatted(
+                                                            expression(),
+                                                            range,
+                                                            DurationText.format(interval),
+                                                            needed))
+                                    .isEmpty()
+                            && states(
+                                            "last_over_time(%s[" + since + "])",
+                                            "ALERTS",
+                                            at,
+                                            Matcher.equal("alertstate", "firing"))
+                                    .isEmpty();
+            return Optional.of(
+                            new Cause(
+                                    Reason.BACKLOG_NOT_EVALUATED,
+                                    "the condition was true between %s and %s, but those samples arrived in a backlog by %s, beyond the %s that a rewind reaches (catch_up_iterations), and were not evaluated"
+                                            .formatted(
+                                                    time(from),
+                                                    time(to),
+                                                    time(late.arrived()),
+                                                    DurationText.format(reach))))
+                    .filter(_ -> missed);
+        } catch (QueryException _) {
+            return Optional.empty(); // the rule itself did not fail
+        }
     }
 
     /// Mentions an alert that was pending lately and never fired.
@@ -317,6 +497,52 @@ record RuleDiagnosis(
                         Reason.EVALUATION_SKIPPED,
                         "the condition is true, but the evaluation at %s was skipped, because %s"
                                 .formatted(time(last.orElseThrow().slot()), skipped));
+    }
+
+    private Outcome pending(Instant since, InputDiagnosis input) {
+        return changingLabels(input.rejections().at())
+                .map(found ->
+                        new Outcome(
+                                State.PENDING,
+                                Reason.LABEL_CHANGING,
+                                "Not firing: the %s %s, and each change starts another alert, whose timer begins again (for: %s)"
+                                        .formatted(
+                                                found.labels().size() == 1
+                                                        ? "label "
+                                                                + found.labels().first()
+                                                                + " changes"
+                                                        : "labels "
+                                                                + String.join(", ", found.labels())
+                                                                + " change",
+                                                found.every().equals(group.interval())
+                                                        ? "at each evaluation"
+                                                        : "at least every "
+                                                                + DurationText.format(
+                                                                        found.every()),
+                                                DurationText.format(spec.holdFor()))))
+                .orElseGet(() -> pending(since));
+    }
+
+    private Optional<LabelChanges.Found> changingLabels(Instant at) {
+        Duration range =
+                Collections.min(
+                        List.of(
+                                spec.holdFor()
+                                        .plus(group.interval())
+                                        .multipliedBy(LabelChanges.CHANGES + 1L),
+                                MAX_CHANGES_RANGE));
+        try {
+            return new LabelChanges(
+                            states(
+                                    "%s[" + DurationText.format(range) + "]",
+                                    "ALERTS_FOR_STATE",
+                                    at),
+                            group.interval(),
+                            spec.holdFor())
+                    .find();
+        } catch (QueryException _) {
+            return Optional.empty(); // the rule itself did not fail
+        }
     }
 
     private Outcome pending(Instant since) {

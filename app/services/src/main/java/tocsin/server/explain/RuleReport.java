@@ -20,6 +20,11 @@ public record RuleReport(
         Reason reason,
         String verdict,
         List<Cause> notes) {
+    /// Whether only the history knows it. A rule that is loaded explains more.
+    boolean isFormer() {
+        return reason == Reason.RULE_REMOVED || reason == Reason.UPLOAD_REJECTED;
+    }
+
     /// The states of a rule, in the order in which they explain a missing notification.
     public enum State {
         FAILED,

@@ -1,10 +1,14 @@
 package tocsin.server.explain;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
+import tocsin.rules.RuleSpec;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +29,55 @@ public interface RuleSource {
     ///
     /// @throws tocsin.promql.eval.QueryException if the evaluation fails
     List<Value> query(RuleGroupSpec group, String expression, Instant at);
+
+    /// Like [#query], without the group's scope. Empty for a reader who has a scope.
+    default List<Value> queryBeyondScope(RuleGroupSpec group, String expression, Instant at) {
+        return List.of();
+    }
+
+    /// How far before its evaluation time a group reads.
+    default Duration offset(RuleGroupSpec group) {
+        return group.queryOffset().orElse(Duration.ZERO);
+    }
+
+    /// How far back a group is evaluated again for late samples.
+    default Duration rewindReach(RuleGroupView group) {
+        return Duration.ZERO;
+    }
+
+    /// Examples of a metric's matching series that a group reads, and that got samples late.
+    default List<LateArrivals.Episode> late(
+            RuleGroupSpec group, String metric, List<Matcher> matchers) {
+        return List.of();
+    }
+
+    /// What `check rules` finds in the text of a rule. Each reason is the state that the mistake
+    /// leaves the rule in.
+    default List<Cause> mistakes(RuleSpec rule, List<RuleGroupView> groups) {
+        return List.of();
+    }
+
+    /// A team's file or object with rules, whose newest version is not in force.
+    ///
+    /// @param name the `file` of its groups
+    /// @param clause says that it was rejected, and why
+    record RejectedRules(
+            String name, Optional<Scope> scope, String text, Instant since, String clause) {}
+
+    /// The rejected rules of the teams that the reader may see.
+    default List<RejectedRules> rejectedRules() {
+        return List.of();
+    }
+
+    /// The groups of `evaluation.per_source` as they are written, which run only as copies.
+    default List<RuleGroupSpec> perSource() {
+        return List.of();
+    }
+
+    /// The sources that `max_sources` leaves out.
+    default List<Labels> sourcesOverLimit() {
+        return List.of();
+    }
 
     /// Whether a group is in shadow mode, so that it is evaluated without notifying.
     default boolean isShadowed(RuleGroupSpec group) {
@@ -49,5 +102,10 @@ public interface RuleSource {
     /// The labels of a rule's alert after external labels and relabelling; empty if it is dropped.
     default Optional<Labels> relabel(Labels alert) {
         return Optional.of(alert);
+    }
+
+    /// The storage that gets a rule's query in a form that only rules send, if there is one.
+    default Optional<String> opaqueStorage(RuleGroupSpec group, RuleSpec rule) {
+        return Optional.empty();
     }
 }

@@ -49,7 +49,7 @@ public record ObjectDocument(
         String path = object.namespace() + "/" + object.name();
         return new TeamDocument(
                 object.id(),
-                kind,
+                kind == TeamDocument.Kind.ALERTMANAGER ? TeamDocument.Kind.ROOT_ROUTES : kind,
                 kind == TeamDocument.Kind.RULE_FILE
                         ? directory.resolve(ObjectRef.ruleFileName(path)).toString()
                         : path + "/",

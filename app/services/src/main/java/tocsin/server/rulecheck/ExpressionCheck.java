@@ -2,6 +2,7 @@ package tocsin.server.rulecheck;
 
 import static tocsin.server.explain.LiveData.print;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
@@ -22,11 +23,11 @@ import java.util.regex.Pattern;
 
 /// Checks the selectors, functions and joins of one expression.
 final class ExpressionCheck {
-    private static final Set<String> FOR_COUNTERS = Set.of("rate", "irate", "increase");
+    static final Set<String> FOR_COUNTERS = Set.of("rate", "irate", "increase");
     private static final Pattern COUNTER_NAME = Pattern.compile(".*_(total|count|sum|bucket)");
 
     /// These have series only while an alert is active.
-    private static final Set<String> ALERT_METRICS = Set.of("ALERTS", "ALERTS_FOR_STATE");
+    static final Set<String> ALERT_METRICS = Set.of("ALERTS", "ALERTS_FOR_STATE");
 
     private final CheckTarget target;
     private final LiveData data;
@@ -50,6 +51,7 @@ final class ExpressionCheck {
                     .map(cause -> new Finding(cause.reason() == Reason.LABEL_MISMATCH, cause))
                     .ifPresent(findings::add);
         }
+        findings.addAll(new DuplicateMatches(data).in(expr));
         return findings;
     }
 
@@ -140,7 +142,7 @@ final class ExpressionCheck {
         }
         var join =
                 new JoinAnalysis(
-                        binary,
+                        withoutCopiedName(binary),
                         series(binary.left()).orElse(List.of()),
                         series(binary.right()).orElse(List.of()));
         if (join.left().isEmpty() || join.right().isEmpty()) {
@@ -152,6 +154,27 @@ final class ExpressionCheck {
         } else if (join.lacksLabels() || binary.operator() != Operator.UNLESS) {
             findings.add(new Finding(needed, join.mismatch()));
         }
+    }
+
+    /// `group_left(__name__)` is a way to drop the name, so neither side needs to have one.
+    private static Expr.Binary withoutCopiedName(Expr.Binary binary) {
+        Expr.Matching matching = binary.matching();
+        return new Expr.Binary(
+                binary.operator(),
+                binary.left(),
+                binary.right(),
+                binary.bool(),
+                new Expr.Matching(
+                        matching.cardinality(),
+                        matching.on(),
+                        matching.written(),
+                        matching.labels(),
+                        matching.include().stream()
+                                .filter(name -> !name.equals(Labels.METRIC_NAME))
+                                .toList(),
+                        matching.fillLeft(),
+                        matching.fillRight()),
+                binary.operatorPosition());
     }
 
     /// Without a declared type, a series that falls at one sample in ten counts as a gauge.

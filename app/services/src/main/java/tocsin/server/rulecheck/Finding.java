@@ -2,10 +2,17 @@ package tocsin.server.rulecheck;
 
 import tocsin.server.explain.Cause;
 
+import java.util.Optional;
+
 /// A problem of one rule.
 ///
 /// @param isError whether it keeps the rule from working, as opposed to being suspicious
-public record Finding(boolean isError, Cause cause) {
+/// @param mistake present if it is in the rule's logic, which fails a check only on request
+public record Finding(boolean isError, Cause cause, Optional<Mistake> mistake) {
+    Finding(boolean isError, Cause cause) {
+        this(isError, cause, Optional.empty());
+    }
+
     static Finding error(Cause cause) {
         return new Finding(true, cause);
     }
@@ -16,5 +23,10 @@ public record Finding(boolean isError, Cause cause) {
 
     public String severity() {
         return isError ? "error" : "warning";
+    }
+
+    /// The name in JSON, in comments and on the command line.
+    public String code() {
+        return mistake.map(Mistake::code).orElse(cause.reason().code());
     }
 }

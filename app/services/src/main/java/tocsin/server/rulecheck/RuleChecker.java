@@ -24,14 +24,17 @@ import java.util.stream.Stream;
 /// Finds what keeps a rule from firing, or its alerts from being useful.
 ///
 /// @param routing empty if the routing tree is unknown
-/// @param recorded the metrics of the recording rules that are checked, which need not exist yet
-public record RuleChecker(
-        CheckTarget target, Optional<AlertRouting> routing, Set<String> recorded) {
+public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, LogicCheck logic) {
     private static final int MAX_ROUTED = 10_000;
+
+    /// @param rules all that are checked; the metrics that they record need not exist yet
+    public RuleChecker(CheckTarget target, Optional<AlertRouting> routing, List<RuleSpec> rules) {
+        this(target, routing, new LogicCheck(rules, target::types));
+    }
 
     public List<Finding> check(RuleSpec rule) {
         var data = new LiveData(target::query, List.of());
-        var check = new ExpressionCheck(target, data, recorded);
+        var check = new ExpressionCheck(target, data, logic.recorded());
         var findings = new ArrayList<Finding>();
         Optional<Expr> expr = Expressions.parse(rule.expression());
         try {
@@ -57,6 +60,7 @@ public record RuleChecker(
             }
             routing.flatMap(tree -> lost(tree, alerting, series)).ifPresent(findings::add);
         }
+        findings.addAll(logic.check(rule));
         return findings.stream().distinct().toList();
     }
 
@@ -88,7 +92,7 @@ public record RuleChecker(
         });
     }
 
-    private static Optional<Finding> lost(
+    private Optional<Finding> lost(
             AlertRouting routing, RuleSpec.Alerting rule, List<Labels> series) {
         Predicate<String> templated = name -> rule.labels().getOrDefault(name, "").contains("{{");
         // Without series, only the rule's own labels are known.
@@ -114,11 +118,14 @@ public record RuleChecker(
                         ? "its alerts reach"
                         : "%d of its %d possible alerts reach"
                                 .formatted(lost.size(), alerts.size());
+        // A heartbeat, or an alert that only inhibits others, is often discarded on purpose.
+        boolean isForPeople =
+                !logic.isHeartbeat(rule) && !"none".equals(rule.labels().get("severity"));
         return lost.stream()
                 .findFirst()
                 .map(first ->
                         new Finding(
-                                all,
+                                all && isForPeople,
                                 new Cause(
                                         first.reason(),
                                         count + " no integration: " + first.text())));

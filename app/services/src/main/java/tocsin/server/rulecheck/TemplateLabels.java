@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds the labels that a template prints.
+/// Finds what a template prints of its alert.
 final class TemplateLabels {
     private static final Pattern ACTION = Pattern.compile("\\{\\{-?\\s*(.*?)}}", Pattern.DOTALL);
     private static final Pattern LABEL =
@@ -15,7 +15,20 @@ final class TemplateLabels {
             Pattern.compile("^(?:else\\s+)?(?:if|with)\\b|(?:^|[(|]\\s*)or\\s");
     private static final Pattern LOOP = Pattern.compile("^(?:range|with)\\b");
 
+    private static final Pattern VALUE = Pattern.compile("(?:\\$value|(?<![\\w)])\\.Value)\\b");
+    private static final Pattern DECISION =
+            Pattern.compile("^/\\*|:=|(?:^|[\\s(|])(?:if|eq|ne|lt|le|gt|ge)[\\s(]");
+
     private TemplateLabels() {}
+
+    /// A template that only compares the value, as to choose a severity, does not print it.
+    static boolean printsValue(String template) {
+        return ACTION.matcher(template)
+                .results()
+                .map(found -> found.group(1))
+                .anyMatch(
+                        action -> VALUE.matcher(action).find() && !DECISION.matcher(action).find());
+    }
 
     /// Leaves out the labels that the template tests with `if`, `with` or `or`, since it expects
     /// them to be missing at times.

@@ -2,22 +2,83 @@ package tocsin.server.rulecheck;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Durations;
 import tocsin.promql.ast.Expr;
+import tocsin.promql.ast.Functions;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
 import tocsin.server.explain.Expressions;
+import tocsin.server.explain.LiveData;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Rewrites an expression without its conditions. The result has the series that the rule would
 /// have if its conditions held, so their labels can be checked while all is well.
-final class Unfiltered {
+public final class Unfiltered {
     private static final Matcher NO_METRIC =
             Matcher.equal(Labels.METRIC_NAME, "no_such_metric_exists");
 
     private Unfiltered() {}
+
+    /// An expression and all expressions in it, from the outside in.
+    public static List<Expr> parts(Expr expr) {
+        var all = new ArrayList<>(List.of(expr));
+        for (int i = 0; i < all.size(); i++) {
+            all.addAll(Expressions.operands(all.get(i)));
+        }
+        return all;
+    }
+
+    /// What a rule's conditions look at. These vectors have series while all is well, so two
+    /// engines can be compared by them.
+    public static List<Expr> measurements(Expr expr) {
+        var all = new LinkedHashMap<String, Expr>();
+        Stream.concat(Stream.of(of(expr)), parts(expr).stream().flatMap(Unfiltered::measuredBy))
+                .filter(each -> each.type() == ValueType.VECTOR && Estimator.readsSeries(each))
+                .forEach(each -> all.putIfAbsent(LiveData.print(each), each));
+        return List.copyOf(all.values());
+    }
+
+    /// The parts of a condition that [#of] leaves out.
+    private static Stream<Expr> measuredBy(Expr part) {
+        return switch (part) {
+            case Expr.Binary set
+                    when set.operator() == Operator.AND || set.operator() == Operator.UNLESS -> {
+                Expr left = new Expr.Parenthesized(of(set.left()), 0);
+                Expr right = new Expr.Parenthesized(of(set.right()), 0);
+                yield Stream.of(
+                        right,
+                        new Expr.Binary(Operator.AND, left, right, false, set.matching(), 0));
+            }
+            case Expr.Binary comparison when comparison.operator().isComparison() ->
+                    Expressions.operands(comparison).stream()
+                            .flatMap(side -> Stream.of(of(side), side));
+            case Expr.Call call when Expressions.isAbsence(call) -> {
+                Expr present = of(call.argument(0));
+                if (present.type() == ValueType.MATRIX) {
+                    present =
+                            new Expr.Call(
+                                    Objects.requireNonNull(Functions.find("last_over_time")),
+                                    List.of(present),
+                                    0);
+                }
+                yield Stream.of(
+                        new Expr.Aggregate(
+                                Aggregator.COUNT,
+                                present,
+                                Optional.empty(),
+                                new Expr.Grouping(false, List.of()),
+                                0));
+            }
+            default -> Stream.empty();
+        };
+    }
 
     static Expr of(Expr expr) {
         return switch (expr) {

@@ -1,4 +1,4 @@
-/// Checks rules against live data, for `check rules --url`.
+/// Checks the logic of rules for `check rules`, and with `--url` also their live data.
 @NullMarked
 package tocsin.server.rulecheck;
 

@@ -1,16 +1,22 @@
 package tocsin.server.teams;
 
+import com.google.common.collect.Comparators;
+
 import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.metering.internal.RequestMemory;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Problems;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A parsed document: its rule groups or its routing, or else its errors.
@@ -21,8 +27,11 @@ public record CompiledDocument(
         TeamDocument document,
         List<RuleGroupSpec> groups,
         Optional<RoutingFragment> routing,
+        OnCallConfig onCall,
         String errors,
         long bytes) {
+    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+
     /// Copies the groups.
     public CompiledDocument {
         groups = List.copyOf(groups);
@@ -37,9 +46,16 @@ public record CompiledDocument(
         var problems = new Problems();
         try (var _ = RequestMemory.temporary()) {
             List<RuleGroupSpec> groups = groups(document, syntax, problems);
-            Optional<RoutingFragment> routing = routing(document, fragments, problems);
+            WithOnCall<Optional<RoutingFragment>> routing =
+                    WithOnCall.read(sections -> routing(document, fragments, problems, sections));
             return problems.isEmpty()
-                    ? new CompiledDocument(document, groups, routing, "", document.bytes())
+                    ? new CompiledDocument(
+                            document,
+                            groups,
+                            routing.value(),
+                            routing.onCall(),
+                            "",
+                            document.bytes())
                     : invalid(document, problems.report().strip());
         } catch (RejectedExecutionException e) {
             return invalid(document, document.id() + " is too large: " + e.getMessage());
@@ -47,7 +63,8 @@ public record CompiledDocument(
     }
 
     private static CompiledDocument invalid(TeamDocument document, String errors) {
-        return new CompiledDocument(document, List.of(), Optional.empty(), errors, 0);
+        return new CompiledDocument(
+                document, List.of(), Optional.empty(), OnCallConfig.NONE, errors, 0);
     }
 
     private static List<RuleGroupSpec> groups(
@@ -60,25 +77,43 @@ public record CompiledDocument(
                     case RULE_GROUP ->
                             RuleFile.readGroup(document.name(), document.text(), syntax, problems)
                                     .stream();
-                    case ROUTES, ALERTMANAGER -> Stream.empty();
+                    case ROUTES, ROOT_ROUTES, ALERTMANAGER -> Stream.empty();
                 };
-        return groups.map(group -> document.scope().map(group::confinedTo).orElse(group)).toList();
+        return groups.map(group -> document.scope().map(paced(group)::confinedTo).orElse(group))
+                .toList();
+    }
+
+    /// A team's group is slowed down and not refused, so that its alerts still fire.
+    private static RuleGroupSpec paced(RuleGroupSpec group) {
+        return new RuleGroupSpec(
+                group.file(),
+                group.name(),
+                group.interval().map(own -> Comparators.max(own, SHORTEST_INTERVAL)),
+                group.queryOffset(),
+                group.limit(),
+                group.rules(),
+                group.scope(),
+                group.extensions());
     }
 
     private static Optional<RoutingFragment> routing(
-            TeamDocument document, FragmentReader fragments, Problems problems) {
+            TeamDocument document,
+            FragmentReader fragments,
+            Problems problems,
+            Consumer<Object> sections) {
+        var source =
+                new RoutingFragment.Source(
+                        document.id(),
+                        document.name(),
+                        document.scope(),
+                        document.kind() != TeamDocument.Kind.ROUTES);
         return switch (document.kind()) {
             case RULE_FILE, RULE_GROUP -> Optional.empty();
-            case ROUTES, ALERTMANAGER ->
+            case ROUTES, ROOT_ROUTES ->
+                    fragments.readInheriting(source, document.text(), problems, sections);
+            case ALERTMANAGER ->
                     fragments.read(
-                            new RoutingFragment.Source(
-                                    document.id(),
-                                    document.name(),
-                                    document.scope(),
-                                    document.kind() == TeamDocument.Kind.ALERTMANAGER),
-                            document.text(),
-                            document.templates(),
-                            problems);
+                            source, document.text(), document.templates(), problems, sections);
         };
     }
 

@@ -108,10 +108,19 @@ final class Ledger {
     }
 
     private static List<String> names(CompiledDocument document) {
-        return document.routing()
-                .map(routing ->
-                        names(List.of(), routing.receivers(), routing.timeIntervals().keySet()))
-                .orElseGet(() -> names(document.groups(), List.of(), List.of()));
+        List<String> all =
+                document.routing()
+                        .map(routing ->
+                                names(
+                                        List.of(),
+                                        routing.receivers(),
+                                        routing.timeIntervals().keySet()))
+                        .orElseGet(() -> names(document.groups(), List.of(), List.of()));
+        document.onCall()
+                .schedules()
+                .keySet()
+                .forEach(name -> all.add("schedule \"" + name + "\""));
+        return all;
     }
 
     private static List<String> names(

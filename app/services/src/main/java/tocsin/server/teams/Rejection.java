@@ -10,4 +10,12 @@ import java.util.Optional;
 /// @param reason one line for each error
 /// @param lastValidRuns whether an earlier version is in force
 public record Rejection(
-        String id, Optional<Scope> owner, String reason, Instant since, boolean lastValidRuns) {}
+        TeamDocument document, String reason, Instant since, boolean lastValidRuns) {
+    public String id() {
+        return document.id();
+    }
+
+    public Optional<Scope> owner() {
+        return document.owner();
+    }
+}

@@ -7,9 +7,12 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
+import tocsin.config.Storages;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
+import tocsin.notify.Receiver;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 
@@ -25,11 +28,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides which version of each team document is in force. An invalid one leaves its last valid
 /// version running, and affects no other document. Only what has changed is parsed again.
 public final class TeamConfigs {
     private static final Logger LOG = LoggerFactory.getLogger(TeamConfigs.class);
+
+    private static final Set<TeamDocument.Kind> INHERITING =
+            Set.of(TeamDocument.Kind.ROUTES, TeamDocument.Kind.ROOT_ROUTES);
 
     private final ExpressionSyntax syntax;
     private final InstantSource clock;
@@ -50,7 +58,16 @@ public final class TeamConfigs {
     private volatile Runnable listener = () -> {};
 
     /// The server's own configuration, without that of teams.
-    public record Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Scopes scopes) {}
+    public record Server(
+            AlertmanagerFile.Read routing,
+            List<RuleGroupSpec> rules,
+            Scopes scopes,
+            Storages storages) {
+        /// A server with only the embedded store.
+        public Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Scopes scopes) {
+            this(routing, rules, scopes, Storages.NONE);
+        }
+    }
 
     /// The documents that run and those that were rejected, each sorted by id.
     public record InForce(List<CompiledDocument> documents, List<Rejection> rejections) {
@@ -108,7 +125,10 @@ public final class TeamConfigs {
 
     /// Parses a document, and changes nothing.
     public CompiledDocument compile(TeamDocument document) {
-        return CompiledDocument.of(document, syntax, server.routing().fragments().orElseThrow());
+        return CompiledDocument.of(
+                document,
+                new StorageSyntax(syntax, server.storages(), document.scope().isPresent()),
+                server.routing().fragments().orElseThrow());
     }
 
     /// Why a document could not be added, or replace the one with its id; empty if it could.
@@ -121,7 +141,8 @@ public final class TeamConfigs {
                     || Ledger.isLimited(document, server.scopes())) {
                 update();
             }
-            Optional<String> objection = objection(document, true);
+            Optional<String> objection =
+                    objection(document, true).or(() -> emptiedReceiver(document));
             if (objection.isEmpty() && document.routing().isEmpty()) {
                 checked.put(document.document().id(), document);
             }
@@ -131,13 +152,62 @@ public final class TeamConfigs {
         }
     }
 
+    /// The status route shows a tenant the receivers that its alerts reach by name only. Grafana
+    /// saves that view with the first edit, which would end the tenant's pages.
+    private Optional<String> emptiedReceiver(CompiledDocument upload) {
+        TeamDocument document = upload.document();
+        if (document.kind() != TeamDocument.Kind.ALERTMANAGER || document.scope().isEmpty()) {
+            return Optional.empty();
+        }
+        Stream<Receiver> ofTeams =
+                running.values().stream()
+                        .filter(each ->
+                                each.document().scope().isEmpty()
+                                        || each.document().scope().equals(document.scope()))
+                        .flatMap(TeamConfigs::receivers);
+        Set<String> working =
+                Stream.concat(server.routing().pipeline().receivers().stream(), ofTeams)
+                        .filter(each -> !each.integrations().isEmpty())
+                        .map(Receiver::name)
+                        .collect(Collectors.toSet());
+        Set<String> known =
+                Optional.ofNullable(running.get(document.id())).stream()
+                        .flatMap(TeamConfigs::receivers)
+                        .map(Receiver::name)
+                        .collect(Collectors.toSet());
+        List<String> emptied =
+                receivers(upload)
+                        .filter(each ->
+                                each.integrations().isEmpty() && !known.contains(each.name()))
+                        .map(each -> each.name().substring(document.name().length()))
+                        .filter(working::contains)
+                        .toList();
+        return emptied.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s: these receivers have no integrations, and would replace those of the same name that notify now: %s. Give them their integrations, or other names if they are meant to discard alerts"
+                                .formatted(document.id(), String.join(", ", emptied)));
+    }
+
+    private static Stream<Receiver> receivers(CompiledDocument document) {
+        return document.routing().stream().flatMap(routing -> routing.receivers().stream());
+    }
+
     /// Replaces the server's configuration, on which routes depend, and updates.
     public InForce use(Server other) {
         lock.lock();
         try {
+            boolean otherStorages = !server.storages().equals(other.storages());
             server = other;
+            if (otherStorages) {
+                // A group may now be in the wrong language for its storage.
+                newest.clear();
+                running.values()
+                        .removeIf(each ->
+                                each.routing().isEmpty() && !compile(each.document()).isValid());
+            }
             ledger = new Ledger(other.routing().pipeline(), other.rules());
-            newest.values().removeIf(each -> each.document().kind() == TeamDocument.Kind.ROUTES);
+            newest.values().removeIf(each -> INHERITING.contains(each.document().kind()));
             running.values().removeIf(document -> ledger.conflict(document).isPresent());
             running.values().forEach(ledger::add);
             return update();
@@ -247,8 +317,7 @@ public final class TeamConfigs {
         rejections.put(
                 document.id(),
                 new Rejection(
-                        document.id(),
-                        document.owner(),
+                        document,
                         reason,
                         before == null ? clock.instant() : before.since(),
                         lastValidRuns));

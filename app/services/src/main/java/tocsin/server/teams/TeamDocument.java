@@ -33,6 +33,9 @@ public record TeamDocument(
         /// `route`, `receivers`, `inhibit_rules` and time intervals, which inherit from the
         /// server's configuration.
         ROUTES,
+        /// Like [#ROUTES], but with a root route. It replaces the server's routing.
+        ROOT_ROUTES,
+
         /// A whole `alertmanager.yml`. Without a scope, it replaces the server's routing.
         ALERTMANAGER
     }

@@ -19,6 +19,7 @@ import tocsin.server.teams.TeamConfigs;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +133,28 @@ class ConfigServiceTest {
                 .hasMessageContaining("cluster has reached");
         configs.delete(KEY, ANY);
         configs.put(other, group("x".repeat(9_000)), ANY);
+    }
+
+    @Test
+    void twoLargeTenantsLeaveASmallOneItsChangesAndVersions() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            for (String large : List.of("bank", "data")) {
+                configs.put(
+                        DocumentKey.group(Tenant.named(large), "n", "g"),
+                        group(i + "x".repeat(6_900)),
+                        ANY);
+            }
+        }
+        for (int i = 0; i < 8; i++) {
+            configs.put(KEY, group("" + i), ANY);
+        }
+        assertThat(configs.history(KEY).versions()).hasSize(8);
+    }
+
+    @Test
+    void aTenantsGroupRunsAtMostOnceASecond() throws Exception {
+        configs.put(KEY, Content.of("{name: g, interval: 1ms}"), ANY);
+        assertThat(teams.update().groups().getFirst().interval()).contains(Duration.ofSeconds(1));
     }
 
     @Test

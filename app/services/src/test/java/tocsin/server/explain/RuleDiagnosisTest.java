@@ -135,7 +135,8 @@ class RuleDiagnosisTest implements RuleSource {
                 this,
                 groups,
                 new RejectionSearch(history, NOW),
-                new LoadFailures(history, NOW, _ -> true));
+                new LoadFailures(history, NOW, _ -> true),
+                new AbsentRules(this, groups, history, NOW));
     }
 
     @ParameterizedTest

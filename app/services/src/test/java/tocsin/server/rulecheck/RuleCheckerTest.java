@@ -34,6 +34,14 @@ final class RuleCheckerTest implements CheckTarget {
                     Labels.of("__name__", "size", "host", host, "job", "node"), 15, 0, _ -> 100);
             samples.add(Labels.of("__name__", "info", "host", host, "team", "db"), 15, 0, _ -> 1);
         }
+        for (String state : List.of("running", "failed", "lost")) {
+            samples.add(
+                    Labels.of("__name__", "phase", "host", "a", "state", state),
+                    15,
+                    0,
+                    _ -> state.equals("running") ? 1 : 0);
+        }
+        samples.add(Labels.of("__name__", "workers_total"), 15, 0, _ -> 3);
         samples.add(Labels.of("__name__", "requests_total"), 60, 0, i -> i);
         samples.add(Labels.of("__name__", "sparse"), 600, 0, i -> i);
         samples.add(Labels.of("__name__", "restarted"), 15, 0, i -> i % 20);
@@ -48,7 +56,11 @@ final class RuleCheckerTest implements CheckTarget {
 
     @Override
     public Set<String> types(String metric) {
-        return metric.equals("used") ? Set.of("gauge") : Set.of();
+        return switch (metric) {
+            case "used", "workers_total" -> Set.of("gauge");
+            case "restarted" -> Set.of("counter");
+            default -> Set.of();
+        };
     }
 
     private static RouteSpec route(String receiver, List<Matcher> matchers, RouteSpec... children) {
@@ -88,14 +100,11 @@ final class RuleCheckerTest implements CheckTarget {
                         new TreeMap<>(labels),
                         new TreeMap<>(Map.of("summary", summary)),
                         1);
-        return new RuleChecker(this, Optional.of(routing), Set.of("job:new"))
+        var recording = new RuleSpec.Recording("job:new", "sum(used)", new TreeMap<>(), 2);
+        return new RuleChecker(this, Optional.of(routing), List.of(recording, rule))
                 .check(rule).stream()
                         .map(each ->
-                                each.severity()
-                                        + " "
-                                        + each.cause().reason().code()
-                                        + ": "
-                                        + each.cause().text())
+                                each.severity() + " " + each.code() + ": " + each.cause().text())
                         .collect(Collectors.joining("\n"));
     }
 
@@ -123,7 +132,13 @@ final class RuleCheckerTest implements CheckTarget {
                 "time() < 0 + sum(used)",
                 "max_over_time((used > 90)[10m:1m])",
                 "count(used > 90) / count(used) > 0.5",
-                "-(used - size) > bool 1"
+                "(-(used - size) > bool 1) == 1",
+                "(used > 90) * on(host) group_left(__name__) max by (host) (info)",
+                "(used > 90) * on(host) group_left(state) (phase == 1)",
+                "(phase{state=~'.+'} > 0) * on(host) used > 90",
+                "(phase{state=~'failed|lost'} == 1) * on(host) used",
+                "(used > 90) * on(job) group_left topk by (job) (1, size)",
+                "workers_total > 5"
             })
     void aSoundRulePasses(String expression) {
         assertThat(check(expression, "")).isEmpty();
@@ -138,7 +153,7 @@ final class RuleCheckerTest implements CheckTarget {
                     used{job="nod"} > 1 | error label-mismatch | (only "node")
                     gone > 1 | error series-stopped | from 2026-01-05T02:40:00Z
                     used > 90 and usd | error series-missing | the selector usd
-                    used > 90 or usd | warning series-missing | the selector usd
+                    used > 90 or usd > 1 | warning series-missing | the selector usd
                     used > 90 unless usd | warning series-missing | the selector usd
                     absent(usd) | warning series-missing | the selector usd
                     rate(used[5m]) > 1 | error rate-of-gauge | used is a gauge
@@ -147,14 +162,20 @@ final class RuleCheckerTest implements CheckTarget {
                     rate(requests_total[30s]) > 1 | error window-too-short | needs two samples
                     max_over_time(requests_total[30s]) > 1 | error window-too-short | is often empty
                     sparse > 1 | warning window-too-short | the default lookback
-                    clamp(used, 2, 1) | warning no-result | has no result
+                    clamp(used, 2, 1) > 0 | warning no-result | has no result
                     rate(requests_total[90s]) > 1 | error window-too-short | needs two samples
                     (used > 90) * on(job) group_left sum(info) | error join-mismatch | sum(info) lacks the label job
                     used > 90 and info | error join-mismatch | used > 90 lacks the label team
                     used * on(host) group_left(owner) info > 90 | error join-mismatch | owner, which group_left copies
                     used * on(host, rack) info > 90 | warning join-mismatch | the label rack
                     histogram_quantile(0.9, used) > 1 | error label-mismatch | lacks the label le
-                    used / on(job) size | error rule-failed | found duplicate series
+                    used / on(job) size > 0.9 | error rule-failed | found duplicate series
+                    (used > 90) * on(job) size | warning duplicate-match | size can have 2 series for {job="node"}
+                    (used > 90) * on(job) sum by (job) (size) | warning duplicate-match | add group_left
+                    (used > 90) * on(job) group_right size | warning duplicate-match | used > 90 can have 2
+                    used * ignoring(host) group_left() (size > 900) | warning duplicate-match | aggregate them
+                    restarted > 100 | warning counter-without-rate | restarted is a counter
+                    count(used > 90) == 0 | warning never-true | use absent
                     """)
     void aFaultIsFoundOnce(String expression, String finding, String text) {
         assertThat(check(expression, "")).startsWith(finding).contains(text).hasLineCount(1);
@@ -201,8 +222,22 @@ final class RuleCheckerTest implements CheckTarget {
     }
 
     @Test
+    void anAlertThatIsNotForPeopleMayGoNowhere() {
+        assertThat(check("vector(1)", Map.of(), ""))
+                .startsWith("warning no-integrations")
+                .hasLineCount(1);
+        assertThat(check("sum(used) > 900", Map.of("severity", "none"), ""))
+                .startsWith("warning no-integrations");
+    }
+
+    @Test
     void unknownLabelsMayReachAnyRoute() {
-        assertThat(check("sum(used) > 900", Map.of("severity", "{{ $value }}"), "")).isEmpty();
+        assertThat(
+                        check(
+                                "sum(used) > 900",
+                                Map.of("severity", "{{ if gt $value 999.0 }}page{{ end }}"),
+                                ""))
+                .isEmpty();
         assertThat(check("job:new > 1", Map.of("severity", "paeg"), "")).isEmpty();
         assertThat(check("job:new > 1", Map.of("severity", "paeg", "host", "b"), ""))
                 .startsWith("error no-integrations");

@@ -172,4 +172,37 @@ class TeamConfigsTest {
         assertThat(configs.use(server("{}", 0)).fragments(Scope.of("team", "a"))).hasSize(1);
         assertThat(configs.inForce().rejections().getFirst().reason()).contains("smarthost");
     }
+
+    @Test
+    void aGroupOnLogsRunsOnlyWhileItsStorageExists() {
+        TeamConfigs configs = start(0);
+        TeamConfigs.Server plain = server(SMTP, 0);
+        String logs = "storages: [{name: logs, query: {urls: ['http://a'], language: logsql}}]";
+        var withLogs =
+                new TeamConfigs.Server(
+                        plain.routing(),
+                        List.of(),
+                        plain.scopes(),
+                        TocsinFile.read(Path.of("tocsin.yml"), logs, new Problems()).storages());
+        assertThat(
+                        running(
+                                configs,
+                                TeamDocument.of(
+                                        "a",
+                                        Kind.RULE_GROUP,
+                                        "a",
+                                        Optional.of(Scope.of("team", "a")),
+                                        "{name: g, type: vlogs, rules: [{alert: A, expr: '* |"
+                                                + " count()'}]}")))
+                .isEmpty();
+
+        assertThat(configs.use(withLogs).groups())
+                .singleElement()
+                .matches(group -> group.extensions().logsQl());
+
+        assertThat(configs.use(plain).groups()).isEmpty();
+        assertThat(configs.inForce().rejections())
+                .singleElement()
+                .matches(rejection -> rejection.reason().contains("language: logsql"));
+    }
 }

@@ -33,6 +33,7 @@ import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.notebooks.NotebooksPage;
 import tocsin.server.ui.notebooks.ScopedNotebooks;
+import tocsin.server.ui.oncall.OnCallPage;
 import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
@@ -99,12 +100,15 @@ public final class UserInterface {
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
-        return pages(ports, shadowRules, Optional.empty());
+        return pages(ports, shadowRules, Optional.empty(), Optional.empty());
     }
 
     /// Creates the pages, with the rule editor if the configuration API is enabled.
     public static List<Object> pages(
-            Ports ports, Optional<RuleShadow> shadowRules, Optional<RuleEditor> editor) {
+            Ports ports,
+            Optional<RuleShadow> shadowRules,
+            Optional<RuleEditor> editor,
+            Optional<OnCallPage.Ports> onCall) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
         Supplier<ClusterOverview> cluster =
@@ -125,13 +129,15 @@ public final class UserInterface {
                         assets,
                         new Banner(checks, ports.alerting()::now),
                         picker,
-                        editor.isPresent());
+                        editor.isPresent(),
+                        () -> onCall.filter(each -> !each.rosters().isEmpty()).isPresent());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
-        List<Object> editing =
-                editor.map(each -> each.pages(ports.alerting()::now, render)).orElse(List.of());
+        var optional = new ArrayList<Object>();
+        editor.ifPresent(each -> optional.addAll(each.pages(ports.alerting()::now, render)));
+        onCall.ifPresent(each -> optional.add(new OnCallPage(each, render)));
         return joined(
-                editing,
+                optional,
                 assets,
                 new BannerPage(render),
                 new TeamNarrowing(picker),

@@ -333,6 +333,14 @@ class PagesTest {
         assertThat(page).contains("Matches 1 of 2 alerts", "db-1").doesNotContain("web-1");
     }
 
+    @Test
+    void theSilenceFormWarnsOfMatchersThatContradictEachOther() throws Exception {
+        assertThat(get("/silences/new?filter=job%3D%22a%22,job%3D%22b%22").body())
+                .contains("will mute nothing");
+        assertThat(get("/silences/new?filter=job%3D%22a%22").body())
+                .doesNotContain("will mute nothing");
+    }
+
     private static RuleGroupView group(RuleSpec spec, RuleAlert alert, LateAlert... late) {
         var rule =
                 new RuleGroupView.RuleView(

@@ -132,6 +132,11 @@ public final class ApiServer implements AutoCloseable {
         return send(method, path, headers, body, timeout, null);
     }
 
+    /// Posts an empty request whose response can take `extraTimeout` longer.
+    Response postSlow(String path, Duration extraTimeout) {
+        return send("Post", path, typed("application/json"), "", timeout.plus(extraTimeout), null);
+    }
+
     /// Posts an empty request, and streams a successful response to `sink`.
     Response download(String path, Duration extraTimeout, OutputStream sink) {
         return send("Post", path, typed("application/json"), "", timeout.plus(extraTimeout), sink);

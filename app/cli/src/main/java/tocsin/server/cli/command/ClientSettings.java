@@ -69,7 +69,8 @@ final class ClientSettings {
                     new Authorization.Basic(Secret.of(user.reveal()), Secret.of(password.reveal()));
             case Authorization.Token(String type, Secret credentials) ->
                     new Authorization.Token(type, Secret.of(credentials.reveal()));
-            case Authorization.None _, Authorization.OAuth2 _ -> authorization;
+            case Authorization.None _, Authorization.OAuth2 _, Authorization.Signed _ ->
+                    authorization;
         };
     }
 }

@@ -31,6 +31,11 @@ public final class TocsinApi {
         return json(http.postJson(BASE + path, body.toString()));
     }
 
+    /// Posts an empty request whose response can take `extraTimeout` longer than `--timeout`.
+    public JsonNode postSlow(String path, Duration extraTimeout) {
+        return json(http.postSlow(BASE + path, extraTimeout));
+    }
+
     /// Posts an empty request and streams the response to `sink`.
     ///
     /// @param extraTimeout added to `--timeout`

@@ -11,6 +11,7 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Table;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /// `receiver`: shows and tests receivers.
@@ -82,8 +83,12 @@ public final class ReceiverCommands {
 
         @Override
         public Integer call() {
+            // The server waits for the outcome of each call and SMS.
             JsonNode tested =
-                    globals.own().post("/receivers/test?name=" + QueryString.encode(name));
+                    globals.own()
+                            .postSlow(
+                                    "/receivers/test?name=" + QueryString.encode(name),
+                                    Duration.ofMinutes(3));
             if (tested.isEmpty()) {
                 globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
             }

@@ -5,7 +5,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleFile;
+import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.Streams;
@@ -16,8 +18,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `check rules`: validates rule files and finds duplicate rules. With `--url`, it also finds rules
-/// that cannot fire.
+/// `check rules`: validates rule files and finds duplicate rules and mistakes in their logic. With
+/// `--url`, it also checks them against live data.
 @Command(name = "rules", description = "Check rule files.")
 public final class CheckRules implements Callable<Integer> {
     private final Globals globals;
@@ -34,6 +36,14 @@ public final class CheckRules implements Callable<Integer> {
     @Option(names = "--ignore-unknown-fields", description = "Ignore unknown fields.")
     boolean ignoreUnknown;
 
+    @Option(
+            names = "--language",
+            defaultValue = "promql",
+            description =
+                    "Language of the rules: promql, or metricsql, logsql or logql, which are not"
+                            + " parsed.")
+    String language = "promql";
+
     @Mixin LiveCheck live = new LiveCheck();
 
     @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
@@ -46,18 +56,25 @@ public final class CheckRules implements Callable<Integer> {
     @Override
     public Integer call() {
         CommandFiles.requireFiles(files);
-        boolean isLive = live.isRequested();
+        boolean wantsFindings = live.isRequested();
         Streams own = globals.streams();
         // Only the findings may go to standard output as JSON.
         Streams streams =
-                isLive && globals.wantsJson() ? new Streams(own.in(), own.err(), own.err()) : own;
+                wantsFindings && globals.wantsJson()
+                        ? new Streams(own.in(), own.err(), own.err())
+                        : own;
         Set<Lint> lints = Lint.of(lint, Lint.FOR_RULES, streams.out());
         var check =
                 new RuleCheck(
                         streams,
                         globals.features,
                         ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
-                        lints.contains(Lint.DUPLICATE_RULES));
+                        lints.contains(Lint.DUPLICATE_RULES),
+                        QueryLanguage.named(language)
+                                .orElseThrow(() ->
+                                        new CommandException(
+                                                "--language: expected promql, metricsql, logsql or"
+                                                        + " logql")));
         var valid = new ArrayList<LiveCheck.Source>();
         RuleCheck.Verdict verdict;
         if (files.isEmpty()) {
@@ -67,7 +84,8 @@ public final class CheckRules implements Callable<Integer> {
             verdict = check.all(files, valid::add);
         }
         int status = verdict.exitStatus(lintFatal);
-        return isLive && live.fails(globals, valid, lintFatal) && status == 0
+        boolean finds = wantsFindings || !lints.isEmpty();
+        return finds && live.fails(globals, valid, lintFatal) && status == 0
                 ? RuleCheck.LINT_FAILED
                 : status;
     }

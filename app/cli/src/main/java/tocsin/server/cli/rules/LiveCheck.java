@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
-import tocsin.reason.Reason;
 import tocsin.rules.RuleSpec;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
@@ -17,17 +16,19 @@ import tocsin.server.cli.output.TerminalStream;
 import tocsin.server.explain.Cause;
 import tocsin.server.rulecheck.AlertRouting;
 import tocsin.server.rulecheck.Finding;
+import tocsin.server.rulecheck.LogicCheck;
 import tocsin.server.rulecheck.RuleChecker;
 
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
-/// The part of `check rules` that asks a server: its flags, its findings and their output.
+/// The part of `check rules` that finds rules which cannot work, if possible by asking a server:
+/// its flags, its findings and their output.
 final class LiveCheck {
     @Option(
             names = "--url",
@@ -43,68 +44,91 @@ final class LiveCheck {
 
     @Option(
             names = "--ignore",
-            description = "With --url: codes of findings to leave out, separated by commas.")
+            description = "Codes of findings to leave out, separated by commas.")
     String ignore = "";
+
+    @Option(
+            names = "--strict",
+            description =
+                    "Exit with status 3 on any finding, including a mistake in a rule's logic.")
+    boolean strict;
 
     /// A valid rule file.
     record Source(String name, String text, List<RuleSpec> rules) {}
 
     private record Located(String file, RuleSpec rule, Finding finding) {}
 
+    /// Whether findings were asked for, as opposed to coming as warnings beside promtool's output.
     boolean isRequested() {
-        if (url == null && (routingFile != null || !ignore.isEmpty())) {
-            throw new CommandException("--config.file and --ignore need --url");
+        if (url == null && routingFile != null) {
+            throw new CommandException("--config.file needs --url");
         }
-        return url != null;
+        return url != null || strict;
     }
 
     /// Prints the findings, and returns whether they fail the check.
     boolean fails(Globals globals, List<Source> sources, boolean warningsAreFatal) {
+        List<RuleSpec> rules = sources.stream().flatMap(source -> source.rules().stream()).toList();
+        if (!isRequested()) {
+            print(find(sources, checker(globals, rules)), globals.streams().err());
+            return false;
+        }
         Output output = globals.format();
-        Set<Reason> ignored = IgnoreComments.parse("--ignore", ignore);
-        var target = new PrometheusTarget(globals.server(Objects.requireNonNull(url)));
+        List<Located> found = find(sources, checker(globals, rules));
+        int errors = (int) found.stream().filter(each -> each.finding().isError()).count();
+        if (globals.wantsJson()) {
+            output.json(json(found));
+        } else {
+            print(found, globals.streams().out());
+            globals.streams()
+                    .out()
+                    .print(
+                            "Checked %s%s: %s, %s\n"
+                                    .formatted(
+                                            count(rules.size(), "rule"),
+                                            url == null ? "" : " against live data",
+                                            count(errors, "error"),
+                                            count(found.size() - errors, "warning")));
+        }
+        return found.stream()
+                .map(Located::finding)
+                .anyMatch(each ->
+                        strict || each.isError() || (warningsAreFatal && each.mistake().isEmpty()));
+    }
+
+    private Function<RuleSpec, List<Finding>> checker(Globals globals, List<RuleSpec> rules) {
+        if (url == null) {
+            return new LogicCheck(rules, _ -> Set.of())::check;
+        }
+        var target = new PrometheusTarget(globals.server(url));
         Optional<AlertRouting> routing = RoutingSource.read(routingFile, globals, target);
         if (routing.isEmpty()) {
             globals.streams()
                     .err()
                     .print("Routing is not checked; give --config.file or --alertmanager.url\n");
         }
-        List<RuleSpec> rules = sources.stream().flatMap(source -> source.rules().stream()).toList();
-        var checker =
-                new RuleChecker(
-                        target,
-                        routing,
-                        rules.stream()
-                                .filter(RuleSpec.Recording.class::isInstance)
-                                .map(RuleSpec::name)
-                                .collect(Collectors.toSet()));
+        return new RuleChecker(target, routing, rules)::check;
+    }
+
+    private List<Located> find(List<Source> sources, Function<RuleSpec, List<Finding>> checker) {
+        Set<String> ignored = IgnoreComments.parse("--ignore", ignore);
         var found = new ArrayList<Located>();
         for (Source source : sources) {
-            var comments = new IgnoreComments(source.name(), source.text(), source.rules());
+            var comments =
+                    new IgnoreComments(source.name(), source.text(), source.rules(), isRequested());
             for (RuleSpec rule : source.rules()) {
-                checker.check(rule).stream()
+                checker.apply(rule).stream()
                         .filter(each ->
-                                !ignored.contains(each.cause().reason())
-                                        && !comments.ignores(rule, each.cause().reason()))
+                                !ignored.contains(each.code())
+                                        && !comments.ignores(rule, each.code()))
                         .forEach(each -> found.add(new Located(source.name(), rule, each)));
             }
         }
-        int errors = (int) found.stream().filter(each -> each.finding().isError()).count();
-        if (globals.wantsJson()) {
-            output.json(json(found));
-        } else {
-            found.forEach(each ->
-                    globals.streams().out().print(TerminalStream.oneLine(text(each)) + "\n"));
-            globals.streams()
-                    .out()
-                    .print(
-                            "Checked %s against live data: %s, %s\n"
-                                    .formatted(
-                                            count(rules.size(), "rule"),
-                                            count(errors, "error"),
-                                            count(found.size() - errors, "warning")));
-        }
-        return errors > 0 || (warningsAreFatal && !found.isEmpty());
+        return found;
+    }
+
+    private static void print(List<Located> found, PrintStream stream) {
+        found.forEach(each -> stream.print(TerminalStream.oneLine(text(each)) + "\n"));
     }
 
     private static String count(int number, String noun) {
@@ -120,7 +144,7 @@ final class LiveCheck {
                         each.finding().severity(),
                         each.rule().name(),
                         cause.text(),
-                        cause.reason().code());
+                        each.finding().code());
     }
 
     private static JsonNode json(List<Located> found) {
@@ -131,7 +155,7 @@ final class LiveCheck {
                     .put("line", each.rule().line())
                     .put("rule", each.rule().name())
                     .put("severity", each.finding().severity())
-                    .put("code", each.finding().cause().reason().code())
+                    .put("code", each.finding().code())
                     .put("message", each.finding().cause().text());
         }
         return array;

@@ -41,7 +41,7 @@ final class MovedGroups {
 
     private record Identity(String name, String storage) {
         static Identity of(RuleGroupSpec group, Storages storages) {
-            return new Identity(group.name(), storages.of(group.file(), group.name()));
+            return new Identity(group.name(), storages.of(group));
         }
     }
 

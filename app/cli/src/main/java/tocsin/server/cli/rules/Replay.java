@@ -10,6 +10,7 @@ import picocli.CommandLine.Spec;
 import tocsin.config.RuleFiles;
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
 import tocsin.duration.DurationText;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
@@ -165,6 +166,18 @@ public final class Replay implements Callable<Integer> {
             throws InterruptedException {
         boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
         Change changed = change(rules, config, own);
+        for (PerSource entry : changed.perSource()) {
+            if (changed.groups().stream()
+                    .noneMatch(group -> PerSource.of(List.of(entry), group).isPresent())) {
+                globals.streams()
+                        .err()
+                        .print(
+                                "Note: the entry "
+                                        + entry.file()
+                                        + " of evaluation.per_source selects none of the replayed"
+                                        + " rule files.\n");
+            }
+        }
         Change original = compares ? original(changed, own) : changed;
         ReplayRun.Input input = input(start, end, original, changed, own, network);
         Optional<Run> before =
@@ -195,10 +208,7 @@ public final class Replay implements Callable<Integer> {
                         beforeRules.isEmpty() ? rules : beforeRules,
                         beforeConfig.or(() -> config),
                         own);
-        return new Change(
-                MovedGroups.aligned(read.groups(), changed.groups(), storages(own)),
-                read.settings(),
-                read.routing());
+        return read.with(MovedGroups.aligned(read.groups(), changed.groups(), storages(own)));
     }
 
     private Instant time(String flag, String text, Instant end) {
@@ -351,16 +361,25 @@ public final class Replay implements Callable<Integer> {
                         own.externalLabels(),
                         defaults.operation());
         return new Change(
-                groups,
-                settings,
-                routing.map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()));
+                        groups,
+                        settings,
+                        routing.map(
+                                path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()))
+                .withSources(
+                        tocsinConfig
+                                .map(path -> PerSource.read(path, ConfigFiles.text(path)))
+                                .orElse(List.of()));
     }
 
     private Run run(ReplayRun.Input input, Change change, String name) throws InterruptedException {
         var progress = new ProgressBar(globals.streams().err(), name);
-        Run run = ReplayRun.run(input, change, progress::at);
-        progress.done();
-        return run;
+        try {
+            Run run = ReplayRun.run(input, change, progress::at);
+            progress.done();
+            return run;
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
     }
 
     private void write(ReplayReport report) {

@@ -48,17 +48,14 @@ public record ReplayStorages(
     private record Key(String storage, Optional<Scope> tenant) {}
 
     private Key keyOf(RuleGroupSpec group) {
-        String name = storages.of(group.file(), group.name());
+        String name = storages.of(group);
         boolean multiTenant =
-                storages.all().stream()
-                        .anyMatch(each -> each.name().equals(name) && each.multiTenant());
+                storages.named(name).filter(Storages.Storage::multiTenant).isPresent();
         return new Key(name, multiTenant ? group.scope() : Optional.empty());
     }
 
     private SeriesSource open(String name, Optional<Scope> tenant) {
-        return storages.all().stream()
-                .filter(storage -> storage.name().equals(name))
-                .findFirst()
+        return storages.named(name)
                 .map(storage ->
                         switch (storage.source()) {
                             case Source.Query query -> query(query, tenant);

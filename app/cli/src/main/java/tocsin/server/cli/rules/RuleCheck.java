@@ -1,6 +1,6 @@
 package tocsin.server.cli.rules;
 
-import tocsin.config.rules.RuleTemplates;
+import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
@@ -21,8 +21,19 @@ import java.util.function.Consumer;
 ///
 /// @param features the value of `--enable-feature`
 /// @param duplicates whether to report duplicate rules
+/// @param language that of the groups without `type: vlogs`
 public record RuleCheck(
-        Streams streams, String features, RuleFile.Unknown unknown, boolean duplicates) {
+        Streams streams,
+        String features,
+        RuleFile.Unknown unknown,
+        boolean duplicates,
+        QueryLanguage language) {
+    /// A check of PromQL.
+    public RuleCheck(
+            Streams streams, String features, RuleFile.Unknown unknown, boolean duplicates) {
+        this(streams, features, unknown, duplicates, QueryLanguage.PROMQL);
+    }
+
     static final int LINT_FAILED = 3;
 
     /// The result of checking files.
@@ -65,7 +76,7 @@ public record RuleCheck(
 
     Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
         var problems = new Problems();
-        var syntax = RuleTemplates.checking(RuleSyntax.of(Features.parser(features)));
+        var syntax = RuleSyntax.forAnyStorage(Features.parser(features), language);
         List<RuleGroupSpec> groups = RuleFile.read(name, text, syntax, unknown, problems);
         problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
@@ -74,7 +85,15 @@ public record RuleCheck(
         }
         PrintStream out = streams.out();
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
-        valid.accept(new LiveCheck.Source(name, text, rules));
+        groups.forEach(this::warnIfUnparsed);
+        valid.accept(
+                new LiveCheck.Source(
+                        name,
+                        text,
+                        groups.stream()
+                                .filter(group -> languageOf(group) == QueryLanguage.PROMQL)
+                                .flatMap(group -> group.rules().stream())
+                                .toList()));
         List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
         if (!twice.isEmpty()) {
             failed(List.of(output(twice)));
@@ -83,6 +102,35 @@ public record RuleCheck(
         }
         out.print("  SUCCESS: " + rules.size() + " rules found\n\n");
         return Verdict.GOOD;
+    }
+
+    private QueryLanguage languageOf(RuleGroupSpec group) {
+        return group.extensions().logsQl() ? QueryLanguage.LOGSQL : language;
+    }
+
+    private void warnIfUnparsed(RuleGroupSpec group) {
+        if (languageOf(group) != QueryLanguage.PROMQL) {
+            streams.err()
+                    .print(
+                            "  NOTE: the expressions of group \""
+                                    + group.name()
+                                    + "\" are not checked, because only their storage parses"
+                                    + " them\n");
+        }
+        for (RuleSpec rule : group.rules()) {
+            String lastPipe =
+                    rule.expression().substring(rule.expression().lastIndexOf('|') + 1).strip();
+            if (languageOf(group) == QueryLanguage.LOGSQL
+                    && rule instanceof RuleSpec.Alerting
+                    && lastPipe.matches("(?s)(stats\\b|count\\().*")) {
+                streams.err()
+                        .print(
+                                "  WARNING: "
+                                        + rule.name()
+                                        + " ends with its stats pipe, so it also fires for a result"
+                                        + " of 0; add a condition such as \"| filter n:>0\"\n");
+            }
+        }
     }
 
     private void failed(List<String> reasons) {

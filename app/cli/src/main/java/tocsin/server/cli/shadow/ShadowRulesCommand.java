@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Table;
@@ -103,15 +104,16 @@ public final class ShadowRulesCommand implements Callable<Integer> {
                         "Undecided");
         for (JsonNode each : report.path("groups")) {
             for (JsonNode rule : each.path("rules")) {
-                Stream<JsonNode> names =
-                        Stream.of(
-                                each.path("name"),
-                                each.path("mode"),
-                                rule.path("name"),
-                                rule.path("verdict"));
+                Stream<JsonNode> cells =
+                        Stream.of(each.path("mode"), rule.path("name"), rule.path("verdict"));
                 rules.line(
-                        Stream.concat(names, RESULTS.stream().map(rule.path("counts")::path))
-                                .map(JsonNode::asText)
+                        Stream.concat(
+                                        Stream.of(name(each)),
+                                        Stream.concat(
+                                                        cells,
+                                                        RESULTS.stream()
+                                                                .map(rule.path("counts")::path))
+                                                .map(JsonNode::asText))
                                 .toArray(String[]::new));
             }
         }
@@ -125,6 +127,12 @@ public final class ShadowRulesCommand implements Callable<Integer> {
                         .collect(Collectors.joining(", ", "\n", "\n")));
     }
 
+    /// The copies of a group for several sources have the same name.
+    private static String name(JsonNode group) {
+        String source = SourceGroups.sourceIn(group.path("file").asText());
+        return group.path("name").asText() + (source.isEmpty() ? "" : " (" + source + ")");
+    }
+
     private static void printFindings(JsonNode group, JsonNode rule, PrintStream out) {
         List<JsonNode> findings =
                 rule.path("findings")
@@ -135,7 +143,7 @@ public final class ShadowRulesCommand implements Callable<Integer> {
             return;
         }
         out.print("\n");
-        line(out, group.path("name").asText() + " / " + rule.path("name").asText());
+        line(out, name(group) + " / " + rule.path("name").asText());
         for (JsonNode finding : findings) {
             String labels =
                     finding.path("labels")

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.config.ScheduleSyntax;
+import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;
@@ -82,7 +83,9 @@ public final class RecurringAdd implements Callable<Integer> {
                         .put("comment", comment)
                         .put("replace", replace);
         var list = body.putArray("matchers");
-        Arguments.matchers(matchers, globals).forEach(each -> list.add(MatcherText.of(each)));
+        List<Matcher> read = Arguments.matchers(matchers, globals);
+        SilenceAdd.warnOfContradictions(read, globals);
+        read.forEach(each -> list.add(MatcherText.of(each)));
         body.set("timeIntervals", schedule());
         globals.own().post("/recurring-silences", body);
         globals.streams().out().print(name + "\n");

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.internal.Contradictions;
 import tocsin.server.cli.command.AlertmanagerApi;
 import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;
@@ -94,7 +95,13 @@ public final class SilenceAdd implements Callable<Integer> {
         } catch (AlertmanagerApi.ApiError e) {
             throw new CommandException(String.valueOf(e.getMessage()));
         }
+        warnOfContradictions(read, globals);
         return 0;
+    }
+
+    static void warnOfContradictions(List<Matcher> matchers, Globals globals) {
+        Contradictions.warning(matchers)
+                .ifPresent(warning -> globals.streams().err().print("Warning: " + warning + "\n"));
     }
 
     private static void write(ObjectNode into, Matcher matcher) {

@@ -102,6 +102,44 @@ final class LiveCheckTest {
     }
 
     @Test
+    void aMistakeInTheLogicFailsOnlyAStrictCheck() throws IOException {
+        String rule = "- {alert: A, expr: count(vector(time())) == 0}";
+        CliRun run = check(rule, "--lint-fatal");
+        assertThat(run.out()).contains("r.yml:4: warning: A: ", "[never-true]");
+        assertThat(run.status()).isZero();
+        assertThat(check(rule, "--strict").status()).isEqualTo(3);
+    }
+
+    private CliRun checkOffline(String rules, String... flags) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("r.yml"),
+                        "groups:\n- name: g\n  rules:\n" + rules.indent(2));
+        return CliRun.of(
+                Stream.concat(Stream.of("check", "rules", file.toString()), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void mistakesAreFoundWithoutAServerAndLeaveOutputAndStatusAsTheyAre() throws IOException {
+        String rule = "- {alert: A, expr: absent(up) == 0}";
+        CliRun run = checkOffline(rule, "--lint=all", "--lint-fatal");
+        assertThat(run.err()).contains("r.yml:4: warning: A: ", "[never-true]");
+        assertThat(run.out()).endsWith("SUCCESS: 1 rules found\n\n");
+        assertThat(run.status()).isZero();
+        assertThat(checkOffline(rule, "--lint=none").err()).isEmpty();
+        assertThat(checkOffline(rule + " # tocsin:ignore typo").status()).isZero();
+
+        CliRun strict = checkOffline(rule, "--strict", "-o", "json");
+        assertThat(strict.status()).isEqualTo(3);
+        assertThat(Json.MAPPER.readTree(strict.out()).at("/0/code").asText())
+                .isEqualTo("never-true");
+        assertThat(checkOffline(rule, "--strict", "--ignore=never-true").status()).isZero();
+        assertThat(checkOffline(rule + " # tocsin:ignore never-true", "--strict").status())
+                .isZero();
+    }
+
+    @Test
     void jsonHasOnlyTheFindings() throws IOException {
         JsonNode found =
                 Json.MAPPER.readTree(check("- {alert: A, expr: typo > 1}", "-o", "json").out());

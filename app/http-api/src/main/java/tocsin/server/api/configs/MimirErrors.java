@@ -27,9 +27,7 @@ public final class MimirErrors implements ContainerRequestFilter, ExceptionMappe
 
     @Override
     public void filter(ContainerRequestContext request) {
-        if (("/" + request.getUriInfo().getPath()).startsWith(MimirMount.BASE + "/")) {
-            var _ = MimirMount.tenants(request.getHeaders().getOrDefault(Tenant.HEADER, List.of()));
-        }
+        var _ = MimirMount.tenants(request.getHeaders().getOrDefault(Tenant.HEADER, List.of()));
     }
 
     @Override

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Serves existing routes again below `/mimir`, for the tenant that a request names.
+/// Serves existing routes again below `/mimir`, and confines a request on any route to the tenant
+/// that it names.
 ///
 /// It rewrites the path before any other handler sees it, so authentication, the exceptions for
 /// cross-site requests, roles and metrics are those of the route itself.
@@ -45,6 +46,7 @@ public final class MimirMount extends Handler.Wrapper {
                     new Alias(PROMETHEUS, "/api/v1"),
                     new Alias(BASE + "/alertmanager/api/v2", "/api/v2"),
                     new Alias(BASE + "/api/v1/push", "/api/v1/write"),
+                    new Alias(BASE + "/otlp/v1/metrics", "/api/v1/otlp/v1/metrics"),
                     new Alias(BASE + "/ready", "/-/ready"));
 
     private static final Pattern BARE_FILTER = Pattern.compile("(^|&)(file|rule_group|rule_name)=");
@@ -77,10 +79,37 @@ public final class MimirMount extends Handler.Wrapper {
                         && path.startsWith(prefix + BASE)
                         && !path.contains("//")
                         && !(path + "/").contains("/../");
+        if (mounted) {
+            return super.handle(
+                    rewritten(request, path.substring(prefix.length())), response, callback);
+        }
+        List<String> tenants;
+        try {
+            tenants = tenants(request.getHeaders().getValuesList(Tenant.HEADER));
+        } catch (ConfigException _) {
+            return super.handle(refused(request), response, callback);
+        }
         return super.handle(
-                mounted ? rewritten(request, path.substring(prefix.length())) : request,
+                tenants.isEmpty()
+                        ? request
+                        : new Mounted(request, request.getHttpURI(), request.getHeaders(), tenants),
                 response,
                 callback);
+    }
+
+    /// Leaves the refusal to [MimirErrors], once the caller has been authenticated. Some routes of
+    /// the compatible APIs bypass its filter, so their requests get a path that has no route.
+    private Request refused(Request request) {
+        String path = String.valueOf(request.getHttpURI().getPath());
+        return path.startsWith(prefix + "/api/tocsin/")
+                ? request
+                : new Mounted(
+                        request,
+                        HttpURI.build(request.getHttpURI())
+                                .path(prefix + BASE + "/invalid-tenant")
+                                .asImmutable(),
+                        request.getHeaders(),
+                        List.of());
     }
 
     private Request rewritten(Request request, String path) {

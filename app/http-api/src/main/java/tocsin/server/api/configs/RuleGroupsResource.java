@@ -99,11 +99,7 @@ public final class RuleGroupsResource {
             @Context HttpHeaders headers)
             throws IOException, InterruptedException {
         Tenant tenant = Requests.tenant(configs, headers);
-        String text = Upload.text(body);
-        configs.put(
-                Upload.groupKey(tenant, PathNames.name(namespace), text),
-                Content.of(text),
-                Requests.edit());
+        configs.upload(tenant, PathNames.name(namespace), Upload.text(body), Requests.edit());
         return accepted();
     }
 

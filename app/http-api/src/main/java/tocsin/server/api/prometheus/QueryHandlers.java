@@ -177,7 +177,8 @@ public final class QueryHandlers {
     }
 
     private Engine confined() {
-        return RequestScope.current().map(engine::confinedTo).orElse(engine);
+        Engine own = RequestScope.current().map(engine::confinedTo).orElse(engine);
+        return RequestScope.tenant().map(own::forTenant).orElse(own);
     }
 
     private static Wishes wishes(Parameters parameters, Cancellation cancellation) {

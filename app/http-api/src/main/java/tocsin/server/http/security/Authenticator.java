@@ -4,12 +4,14 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.URIUtil;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.config.web.Role;
 import tocsin.config.web.WebConfig;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RouteTokens;
 
 import java.util.Optional;
 
@@ -19,11 +21,15 @@ final class Authenticator {
     /// This route verifies Slack's signature itself.
     private static final String SLACK_ROUTE = "POST /api/tocsin/v1/slack/actions";
 
+    /// This route verifies Twilio's signature itself.
+    private static final String TWILIO_ROUTE = "POST /api/tocsin/v1/twilio";
+
     private final SecurityEnvironment environment;
     private final String externalUrl;
     private final WebConfigMetrics metrics;
     private final AuthorizationHeader authorization;
     private volatile @Nullable OidcLogin currentLogin;
+    private volatile RouteTokens routeTokens = RouteTokens.NONE;
 
     Authenticator(SecurityEnvironment environment, String externalUrl, WebConfigMetrics metrics) {
         this.environment = environment;
@@ -38,6 +44,17 @@ final class Authenticator {
             throws InterruptedException {
         if (SLACK_ROUTE.equals(request.getMethod() + " " + path(request))) {
             return admit(request, new Caller("slack", Role.VIEWER));
+        }
+        if (TWILIO_ROUTE.equals(request.getMethod() + " " + path(request))) {
+            return admit(request, new Caller("twilio", Role.VIEWER));
+        }
+        Optional<Caller> byToken =
+                routeTokens.authenticate(
+                        request.getMethod(),
+                        URIUtil.decodePath(path(request)),
+                        () -> PresentedTokens.of(request));
+        if (byToken.isPresent()) {
+            return admit(request, byToken.get());
         }
         Optional<OidcLogin> login = config.authentication().oidc().map(this::login);
         if (login.isPresent()
@@ -63,6 +80,10 @@ final class Authenticator {
                                     ? login.get().redirectToLogin(pathAndQuery(request))
                                     : challenge(request, response, config));
         };
+    }
+
+    void admit(RouteTokens tokens) {
+        routeTokens = tokens;
     }
 
     private OidcLogin login(Oidc config) {

@@ -13,6 +13,7 @@ import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
 import tocsin.http.FileVersion;
+import tocsin.server.http.RouteTokens;
 import tocsin.server.http.WebSecurity;
 
 import java.nio.file.Path;
@@ -172,6 +173,11 @@ public final class LiveWebConfig implements WebSecurity {
     @Override
     public boolean requiresAuthentication() {
         return config().requiresAuthentication();
+    }
+
+    @Override
+    public void admit(RouteTokens tokens) {
+        authenticator.admit(tokens);
     }
 
     @Override

@@ -3,7 +3,6 @@ package tocsin.server.cli.kubernetes;
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,12 +10,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Notices that objects have changed, so that a change need not wait for the next interval. It
-/// reads nothing from the notifications, so a lost one only delays a change.
+/// reads only the type of each notification, so a lost one only delays a change.
 final class ChangeWatch implements AutoCloseable {
     /// Each new watch starts with all objects, and so causes one listing.
     private static final Duration WATCH_TIME = Duration.ofMinutes(10);
 
     private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Duration RETRY_AFTER_FAILURE = Duration.ofSeconds(30);
 
     /// Each watch holds a connection, and the listings need some too.
     private static final int MAX_WATCHES = 200;
@@ -58,7 +58,7 @@ final class ChangeWatch implements AutoCloseable {
                     log.println("Watching failed, so changes wait for the interval: " + failure);
                 }
                 lastFailure = failure;
-                Thread.sleep(RETRY);
+                Thread.sleep(failure.isEmpty() ? RETRY : RETRY_AFTER_FAILURE);
             }
         } catch (InterruptedException _) {
             // The command has ended.
@@ -66,20 +66,12 @@ final class ChangeWatch implements AutoCloseable {
     }
 
     private String watch(String request) {
-        var sink =
-                new OutputStream() {
-                    @Override
-                    public void write(int data) {
-                        changed.set(true);
-                    }
-
-                    @Override
-                    public void write(byte[] data, int offset, int length) {
-                        changed.set(true);
-                    }
-                };
+        var sink = new WatchEvents(() -> changed.set(true));
         try {
             int status = server.follow(request, WATCH_TIME, sink).status();
+            if (sink.hasFailed()) {
+                return "the API ended it with an error for " + request;
+            }
             return status == 200 ? "" : "status " + status + " for " + request;
         } catch (CommandException e) {
             return String.valueOf(e.getMessage());

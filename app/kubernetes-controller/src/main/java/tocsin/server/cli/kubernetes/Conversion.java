@@ -100,20 +100,26 @@ final class Conversion {
 
     private ObjectDocument rules(JsonNode object) {
         ObjectRef ref = ObjectKind.RULES.ref(object);
+        return Nesting.isExcessive(object)
+                ? invalid(ObjectKind.RULES, ref, Nesting.ERROR)
+                : rules(ref, RuleObjects.text(object), "");
+    }
+
+    /// The document of an object that cannot be used.
+    ObjectDocument invalid(ObjectKind kind, ObjectRef ref, String error) {
+        return kind == ObjectKind.RULES
+                ? rules(ref, "", ref.id() + ": " + error)
+                : invalid(ref, List.of(error));
+    }
+
+    private ObjectDocument rules(ObjectRef ref, String text, String error) {
         boolean confined =
                 !enforcedLabel.isEmpty()
                         && !excluded.contains(ref.namespace())
                         && !excluded.contains(ref.namespace() + "/" + ref.name());
-        boolean fits = !Nesting.isExcessive(object);
+
         return new ObjectDocument(
-                ref,
-                Kind.RULE_FILE,
-                ruleLabel(),
-                confined,
-                fits ? RuleObjects.text(object) : "",
-                fits ? "" : ref.id() + ": " + Nesting.ERROR,
-                Map.of(),
-                Map.of());
+                ref, Kind.RULE_FILE, ruleLabel(), confined, text, error, Map.of(), Map.of());
     }
 
     private ObjectDocument routes(JsonNode object, References references) {

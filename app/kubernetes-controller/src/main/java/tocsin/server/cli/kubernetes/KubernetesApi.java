@@ -9,9 +9,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +24,11 @@ import java.util.function.Supplier;
 record KubernetesApi(ApiServer server) {
     private static final int PAGE_SIZE = 25;
 
+    /// A larger page is read again one object at a time.
+    private static final int MAX_PAGE_BYTES = 4 << 20;
+
     /// Reads whatever the API server stores, so that one odd object does not fail a whole list.
-    private static final ObjectMapper JSON =
+    static final ObjectMapper JSON =
             new ObjectMapper(
                     JsonFactory.builder()
                             .streamReadConstraints(
@@ -75,18 +81,50 @@ record KubernetesApi(ApiServer server) {
 
     private void list(String path, String query, String missing, Items items) throws IOException {
         String next = "";
-        do {
-            JsonNode page =
-                    get(path + "?limit=" + PAGE_SIZE + "&" + query + "&continue=" + encode(next))
-                            .orElseThrow(() -> new RefusedException(missing + " (status 404)"));
-            if (!page.path("items").isArray()) {
-                throw new IOException("the response is not a Kubernetes list");
+        int size = PAGE_SIZE;
+        while (true) {
+            String request = path + "?limit=" + size + "&" + query + "&continue=" + encode(next);
+            Optional<String> page =
+                    page(request, size == 1 ? Integer.MAX_VALUE : MAX_PAGE_BYTES, missing);
+            if (page.isEmpty()) {
+                size = 1;
+                continue;
             }
-            for (JsonNode item : page.path("items")) {
-                items.add(item);
+            next = ListPage.read(page.get(), items);
+            if (next.isEmpty()) {
+                return;
             }
-            next = page.at("/metadata/continue").asText("");
-        } while (!next.isEmpty());
+            size = page.get().length() < MAX_PAGE_BYTES / 4 ? Math.min(2 * size, PAGE_SIZE) : size;
+        }
+    }
+
+    /// The text of a page; empty if it is too large.
+    private Optional<String> page(String request, int maxBytes, String missing) throws IOException {
+        var body = new ByteArrayOutputStream();
+        var sink =
+                new OutputStream() {
+                    @Override
+                    public void write(int data) {
+                        write(new byte[] {(byte) data}, 0, 1);
+                    }
+
+                    @Override
+                    public void write(byte[] data, int offset, int length) {
+                        if (body.size() <= maxBytes) {
+                            body.write(data, offset, length);
+                        }
+                    }
+                };
+        ApiServer.Response response = send(() -> server.follow(request, Duration.ZERO, sink));
+        if (response.status() == 404) {
+            throw new RefusedException(missing + " (status 404)");
+        }
+        if (response.status() != 200) {
+            throw failure(response);
+        }
+        return body.size() > maxBytes
+                ? Optional.empty()
+                : Optional.of(body.toString(StandardCharsets.UTF_8));
     }
 
     /// An object or a list; empty if it does not exist.

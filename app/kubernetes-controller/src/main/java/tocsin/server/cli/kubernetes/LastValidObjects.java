@@ -30,9 +30,11 @@ final class LastValidObjects {
     private final PrintStream log;
 
     /// The newest version of each object, until it has been kept.
-    private final Map<String, JsonNode> candidates = new HashMap<>();
+    private final Map<String, Candidate> candidates = new HashMap<>();
 
     private final Map<String, ObjectRef> kept = new HashMap<>();
+
+    private record Candidate(ObjectRef ref, String json) {}
 
     LastValidObjects(Path folder, PrintStream log) {
         this.folder = folder;
@@ -47,19 +49,24 @@ final class LastValidObjects {
                     .put("name", ref.name())
                     .put("uid", ref.uid())
                     .put("generation", ref.generation());
-            candidates.put(ref.id(), copy.set("spec", object.get("spec")));
+            candidates.put(
+                    ref.id(), new Candidate(ref, copy.set("spec", object.get("spec")).toString()));
         }
+    }
+
+    void refused(ObjectRef ref) {
+        candidates.remove(ref.id());
     }
 
     /// Writes those of the listed versions that the server has accepted.
     void keep(List<ObjectRef> accepted) throws IOException {
         for (ObjectRef ref : accepted) {
-            JsonNode object = candidates.get(ref.id());
-            if (object != null && ObjectKind.ROUTES.ref(object).equals(ref)) {
+            Candidate object = candidates.get(ref.id());
+            if (object != null && object.ref().equals(ref)) {
                 Path draft = Files.createDirectories(folder).resolve(".draft");
                 Files.writeString(
                         draft,
-                        object.toString(),
+                        object.json(),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.SYNC);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,6 +31,8 @@ final class Listing {
     private final Map<String, ObjectDocument> documents = new TreeMap<>();
     private final Map<String, ObjectDocument> lastValid = new TreeMap<>();
     private final List<String> errors = new ArrayList<>();
+    private final NamespaceShares shares =
+            new NamespaceShares(Runtime.getRuntime().maxMemory() / 8);
     private boolean unavailable;
 
     /// Which objects to read.
@@ -141,6 +144,37 @@ final class Listing {
         if (ref.namespace().isEmpty()) {
             throw new IOException("the response has an object without a namespace");
         }
+        if (ListPage.isOmitted(object)) {
+            refuse(ref);
+            return;
+        }
+        boolean isFirst = !documents.containsKey(ref.id());
+        read(ref, object);
+        if (isFirst) {
+            ObjectDocument known = previous.get(ref.id());
+            shares.add(
+                    Objects.requireNonNull(documents.get(ref.id())),
+                    known == null || !known.error().isEmpty());
+        }
+        for (var excess = shares.takeExcess(); excess.isPresent(); excess = shares.takeExcess()) {
+            refuse(excess.get());
+        }
+    }
+
+    /// The server goes on with the last valid version that it has.
+    private void refuse(ObjectRef ref) {
+        documents.put(
+                ref.id(),
+                conversion.invalid(
+                        selection.kind(),
+                        ref,
+                        "the objects of this namespace do not fit into the sidecar's memory; remove"
+                                + " some, or raise its limit"));
+        lastValid.remove(ref.id());
+        kept.ifPresent(objects -> objects.refused(ref));
+    }
+
+    private void read(ObjectRef ref, JsonNode object) throws IOException {
         ObjectDocument known = previous.get(ref.id());
         kept.ifPresent(objects -> objects.listed(ref, object));
         if (!rereadsSecrets
@@ -157,7 +191,7 @@ final class Listing {
         } else {
             lastValid.put(ref.id(), convert(earlier));
         }
-        documents.put(ref.id(), document);
+        documents.put(ref.id(), known != null && known.equals(document) ? known : document);
     }
 
     private ObjectDocument convert(JsonNode object) throws IOException {

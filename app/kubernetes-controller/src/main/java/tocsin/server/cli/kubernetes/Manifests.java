@@ -31,6 +31,10 @@ final class Manifests implements References {
 
     private final String defaultNamespace;
     private final Map<String, JsonNode> objects = new TreeMap<>();
+
+    /// Where a Secret or ConfigMap is defined again. That matters only to an object that uses it.
+    private final Map<String, String> ambiguous = new TreeMap<>();
+
     private final Problems problems = new Problems();
 
     private Manifests(String defaultNamespace) {
@@ -90,10 +94,12 @@ final class Manifests implements References {
             String id = kind + "/" + namespace + "/" + name;
             if (!Stream.of(name, namespace).allMatch(ReferencedValues.NAME.asMatchPredicate())) {
                 problems.add(document, "this " + kind + " needs a valid name and namespace");
-            } else if (objects.putIfAbsent(id, object) != null) {
-                problems.add(document, id + " is defined twice");
-            } else {
+            } else if (objects.putIfAbsent(id, object) == null) {
                 object.withObject("/metadata").put("namespace", namespace);
+            } else if (isReferable(kind)) {
+                ambiguous.putIfAbsent(id, document.file() + ":" + document.line());
+            } else {
+                problems.add(document, id + " is defined twice");
             }
         }
     }
@@ -109,7 +115,11 @@ final class Manifests implements References {
                 return true;
             }
         }
-        return apiVersion.equals("v1") && (kind.equals("Secret") || kind.equals("ConfigMap"));
+        return apiVersion.equals("v1") && isReferable(kind);
+    }
+
+    private static boolean isReferable(String kind) {
+        return kind.equals("Secret") || kind.equals("ConfigMap");
     }
 
     private static JsonNode json(YamlNode node) {
@@ -153,7 +163,12 @@ final class Manifests implements References {
     }
 
     @Override
-    public Optional<JsonNode> find(String kind, String namespace, String name) {
-        return Optional.ofNullable(objects.get(kind + "/" + namespace + "/" + name));
+    public Optional<JsonNode> find(String kind, String namespace, String name) throws IOException {
+        String id = kind + "/" + namespace + "/" + name;
+        if (ambiguous.containsKey(id)) {
+            throw new KubernetesApi.RefusedException(
+                    "it is defined a second time at " + ambiguous.get(id));
+        }
+        return Optional.ofNullable(objects.get(id));
     }
 }

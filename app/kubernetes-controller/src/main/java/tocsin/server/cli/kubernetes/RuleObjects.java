@@ -24,6 +24,9 @@ record RuleObjects(KubernetesApi api, List<String> namespaces, String selector) 
                     selector,
                     item -> {
                         ObjectRef object = ObjectKind.RULES.ref(item);
+                        if (ListPage.isOmitted(item)) {
+                            throw new IOException(object.id() + ": it does not fit into memory");
+                        }
                         if (Nesting.isExcessive(item)) {
                             throw new IOException(object.id() + ": " + Nesting.ERROR);
                         }

@@ -323,6 +323,19 @@ class ManifestsTest {
     }
 
     @Test
+    void aSecretThatIsDefinedTwiceIsOnlyTheErrorOfObjectsThatUseIt() throws IOException {
+        String twice =
+                "---\n{apiVersion: v1, kind: Secret, metadata: {name: twice, namespace: shop}}\n"
+                        .repeat(2);
+        String uses =
+                "{receivers: [{name: a, webhookConfigs: [{urlSecret: {name: twice, key: url}}]}]}";
+        CommandRun unused = run("check", twice + routes("shop", "a", "{receivers: [{name: a}]}"));
+        assertThat(unused.out() + unused.err()).doesNotContain("twice");
+        assertThat(run("check", twice + routes("shop", "a", uses)).out())
+                .contains("defined a second time at");
+    }
+
+    @Test
     void mistakesInTheManifestsAreErrors() throws IOException {
         String one = routes("shop", "a", CHAT);
         assertThat(run("check", one + one).err()).contains("all.yaml:7", "shop/a is defined twice");

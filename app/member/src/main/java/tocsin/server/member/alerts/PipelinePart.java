@@ -9,6 +9,8 @@ import tocsin.history.History;
 import tocsin.history.internal.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.quota.Limit;
@@ -88,13 +90,14 @@ public final class PipelinePart {
     public static PipelinePart open(
             MemberSettings settings,
             AlertmanagerFile.Read config,
+            OnCallConfig onCall,
             MeshPart mesh,
             Environment environment)
             throws StartException {
         var part = new PipelinePart(settings, config, mesh, environment);
         part.loop.surely(part::recordSilences);
-        if (part.shadow().isPresent()) {
-            part.use(config);
+        if (part.shadow().isPresent() || !onCall.equals(OnCallConfig.NONE)) {
+            part.use(config, onCall);
         }
         return part;
     }
@@ -126,12 +129,13 @@ public final class PipelinePart {
     }
 
     /// Replaces the configuration.
-    public void use(AlertmanagerFile.Read read) {
+    public void use(AlertmanagerFile.Read read, OnCallConfig onCall) {
         PipelineConfig observed = outputs.notifiers(read);
         PipelineConfig effective =
                 shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
         loop.ask(
                         () -> {
+                            pipeline.unwrap(OnCallHost.class).use(onCall);
                             pipeline.use(effective);
                             return read;
                         })

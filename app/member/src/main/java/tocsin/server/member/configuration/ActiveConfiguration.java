@@ -7,6 +7,7 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.oncall.internal.OnCallConfig;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.server.configs.StoredDocuments;
@@ -74,7 +75,8 @@ public final class ActiveConfiguration {
     }
 
     private static TeamConfigs.Server server(Configuration files) {
-        return new TeamConfigs.Server(files.routing(), files.rules(), files.own().scopes());
+        return new TeamConfigs.Server(
+                files.routing(), files.rules(), files.own().scopes(), files.own().storages());
     }
 
     /// Replaces the server's files, and returns them with the rules and routes of teams added.
@@ -126,6 +128,11 @@ public final class ActiveConfiguration {
     /// The current `alertmanager.yml`, without the routes of teams.
     public AlertmanagerFile.Read serverRouting() {
         return files.routing();
+    }
+
+    /// The current escalation steps and schedules, without those of teams.
+    public OnCallConfig serverOnCall() {
+        return files.onCall();
     }
 
     /// The current `tocsin.yml`.

@@ -5,7 +5,10 @@ import com.google.common.hash.Hashing;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
+import tocsin.oncall.internal.OnCallConfig;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 
@@ -22,17 +25,31 @@ import java.util.stream.Stream;
 /// @param own `tocsin.yml`
 /// @param ruleEngineYaml the equivalent `prometheus.yml`
 /// @param teamFiles the files that `tocsin.yml` gives to teams
+/// @param onCall the escalation steps and schedules
 public record Configuration(
         long hash,
         AlertmanagerFile.Read routing,
         TocsinFile.Read own,
         List<RuleGroupSpec> rules,
         String ruleEngineYaml,
-        List<TeamDocument> teamFiles) {
+        List<TeamDocument> teamFiles,
+        List<PerSource> perSource,
+        OnCallConfig onCall) {
     /// Copies the lists.
     public Configuration {
         rules = List.copyOf(rules);
         teamFiles = List.copyOf(teamFiles);
+    }
+
+    /// A configuration without `evaluation.per_source` and `on_call`.
+    public Configuration(
+            long hash,
+            AlertmanagerFile.Read routing,
+            TocsinFile.Read own,
+            List<RuleGroupSpec> rules,
+            String ruleEngineYaml,
+            List<TeamDocument> teamFiles) {
+        this(hash, routing, own, rules, ruleEngineYaml, teamFiles, List.of(), OnCallConfig.NONE);
     }
 
     /// 48 bits of a text's digest, so that it fits a gauge.
@@ -52,13 +69,20 @@ public record Configuration(
                                         + each.document().text()
                                         + new TreeMap<>(each.document().templates()))
                         .collect(Collectors.joining());
+        OnCallConfig all =
+                onCall.with(teams.documents().stream().map(CompiledDocument::onCall).toList());
+        AlertmanagerFile.Read merged = routing.withFragments(teams.fragments(), scopes);
         return new Configuration(
                 routes.isEmpty() ? hash : hash(hash + routes),
-                routing.withFragments(teams.fragments(), scopes),
+                all.teamPolicies().isEmpty()
+                        ? merged
+                        : merged.with(all.addTeamPolicies(merged.pipeline().outbox())),
                 own,
                 Stream.concat(rules.stream(), teams.groups().stream()).toList(),
                 ruleEngineYaml,
-                teamFiles);
+                teamFiles,
+                perSource,
+                all);
     }
 
     /// Whether alerts are routed and inhibited as in another configuration.

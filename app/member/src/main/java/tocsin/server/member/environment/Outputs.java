@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.History;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.AlertSink;
@@ -23,6 +24,9 @@ public interface Outputs {
 
     /// Connects to the Alertmanager that shadow mode follows.
     AlertmanagerClient shadowedAlertmanager() throws StartException;
+
+    /// Downloads the calendars of schedules.
+    Calendars.Loader calendars();
 
     /// A history that also shows its new events to tracing and the event recorder.
     History observing(History history);

@@ -16,9 +16,11 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
+import tocsin.server.explain.LateArrivals;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.StorePart;
 
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class RoutedStorages {
     private final Supplier<TocsinFile.Read> own;
     private final String externalUrl;
     private final Served embedded;
+    private final LateArrivals late;
     private volatile Routes routes;
     private volatile Map<String, Set<String>> recordedNames = Map.of();
 
@@ -53,8 +56,13 @@ public final class RoutedStorages {
     ///
     /// @param own the current `tocsin.yml`
     public RoutedStorages(
-            StorePart store, QueryPart queries, Supplier<TocsinFile.Read> own, String externalUrl) {
+            StorePart store,
+            QueryPart queries,
+            Supplier<TocsinFile.Read> own,
+            String externalUrl,
+            InstantSource clock) {
         this.own = own;
+        this.late = new LateArrivals(clock);
         this.externalUrl = externalUrl;
         Engine engine = queries.forRules(store.store());
         embedded =
@@ -93,9 +101,7 @@ public final class RoutedStorages {
         var names = new HashMap<String, Set<String>>();
         for (RuleGroupSpec group : groups) {
             Set<String> written =
-                    names.computeIfAbsent(
-                            storages.of(group.file(), group.name()),
-                            _ -> new HashSet<>(ALERT_SERIES));
+                    names.computeIfAbsent(storages.of(group), _ -> new HashSet<>(ALERT_SERIES));
             group.rules().stream()
                     .filter(RuleSpec.Recording.class::isInstance)
                     .forEach(rule -> written.add(rule.name()));
@@ -123,12 +129,17 @@ public final class RoutedStorages {
 
     private Served serving(RuleGroupSpec group) {
         Routes now = routes;
-        return now.named(now.storages().of(group.file(), group.name()));
+        return now.named(now.storages().of(group));
     }
 
     private Served common() {
         Routes now = routes;
         return now.named(now.storages().rules());
+    }
+
+    /// The series whose samples reached the rules late.
+    public LateArrivals lateArrivals() {
+        return late;
     }
 
     /// Each group's expressions.
@@ -141,7 +152,9 @@ public final class RoutedStorages {
 
             @Override
             public void watch(ArrivalListener listener) {
-                routes.byName().values().forEach(served -> served.expressions().watch(listener));
+                routes.byName()
+                        .values()
+                        .forEach(served -> served.expressions().watch(late.before(listener)));
             }
 
             @Override

@@ -51,9 +51,23 @@ public final class RuleAlertSink implements AlertSink {
     @Override
     public void acceptMissed(List<Alert> incidents) {
         outputs.alertmanagers().acceptMissed(incidents);
+        acceptOvertaken(incidents);
+    }
+
+    /// The pipeline knows whether the later incident has been notified.
+    @Override
+    public void acceptOvertaken(List<Alert> incidents) {
         if (own.get().outgoing().alerting().ownPipeline()) {
             List<Alert> labelled = labelled(own.get(), incidents);
             pipeline.loop().surely(() -> queue.addMissed(labelled));
+        }
+    }
+
+    @Override
+    public void held(List<Alert> alerts) {
+        if (own.get().outgoing().alerting().ownPipeline()) {
+            List<Alert> labelled = labelled(own.get(), alerts);
+            pipeline.loop().surely(() -> pipeline.pipeline().hold(labelled));
         }
     }
 

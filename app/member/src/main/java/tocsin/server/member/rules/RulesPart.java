@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
+import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Quotas;
@@ -26,6 +27,7 @@ import tocsin.server.member.environment.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -33,6 +35,7 @@ import java.util.function.Predicate;
 
 /// Wires the rule manager and its event loop.
 public final class RulesPart {
+
     private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
     private static final int LOOP_LIMIT = 100_000;
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
@@ -51,7 +54,7 @@ public final class RulesPart {
     public record Joined(
             RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
 
-    /// Opens the manager without rules; [#use(Configuration)] starts them.
+    /// Opens the manager without rules; [#use] starts them.
     public static RulesPart open(
             Joined with, TocsinFile.Read own, String externalUrl, Environment environment) {
         Executor io = environment.executor("rule", Work.EVALUATIONS);
@@ -129,13 +132,35 @@ public final class RulesPart {
         }
     }
 
-    /// Applies the loaded rule groups and settings.
-    public void use(Configuration loaded) {
+    /// Applies the loaded settings, and the loaded groups with their copies for each source.
+    public void use(Configuration loaded, List<RuleGroupSpec> groups) {
         storages.rulesLoaded(loaded.rules());
         rules.routingLoaded(loaded.hash());
         Predicate<RuleGroupSpec> shadow =
                 group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
-        rules.update(loaded.rules(), settings(loaded.own(), externalUrl), shadow).join();
+        RuleSettings settings = settings(loaded.own(), externalUrl);
+        List<RuleGroupSpec> complete =
+                groups.stream()
+                        .map(group -> withDefaults(group, loaded.own().storages(), settings))
+                        .toList();
+        rules.update(complete, settings, shadow).join();
+    }
+
+    /// A query on logs needs its group's interval, and has another default offset.
+    private static RuleGroupSpec withDefaults(
+            RuleGroupSpec group, Storages storages, RuleSettings settings) {
+        if (!storages.language(group).readsLogs()) {
+            return group;
+        }
+        return new RuleGroupSpec(
+                group.file(),
+                group.name(),
+                Optional.of(group.interval().orElse(settings.interval())),
+                Optional.of(storages.queryOffset(group, settings.queryOffset())),
+                group.limit(),
+                group.rules(),
+                group.scope(),
+                group.extensions());
     }
 
     /// Replaces the `for` timers that are to be continued from another rule engine.

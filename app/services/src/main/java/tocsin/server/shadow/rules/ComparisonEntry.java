@@ -1,5 +1,7 @@
 package tocsin.server.shadow.rules;
 
+import tocsin.rules.internal.group.SourceGroups;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +45,12 @@ public sealed interface ComparisonEntry {
     record Name(String file, String group, String rule, boolean alerting) {
         /// Identifies the group without its directory, which differs between machines.
         String groupKey() {
+            String source = SourceGroups.sourceIn(file);
+            return source.isEmpty() ? writtenGroupKey() : writtenGroupKey() + ";" + source;
+        }
+
+        /// The same for the copies of all sources.
+        String writtenGroupKey() {
             return file.substring(file.lastIndexOf('/') + 1) + ";" + group;
         }
     }

@@ -39,8 +39,12 @@ final class Definitions {
                                     Result.EXTRA,
                                     new Cause(
                                             Reason.RULE_MISSING,
-                                            "No server has this rule, and its group is in shadow"
-                                                    + " mode."),
+                                            "No server%s has this rule, and its group is in shadow mode."
+                                                    .formatted(
+                                                            ours.source().isEmpty()
+                                                                    ? ""
+                                                                    : " with the external labels "
+                                                                            + ours.source())),
                                     now))
                     : List.of();
         }
@@ -50,6 +54,8 @@ final class Definitions {
                             expression(ours, theirs),
                             failure(ours, theirs),
                             timers(ours, theirs),
+                            interval(ours, theirs),
+                            limit(ours, theirs),
                             labels(ours, theirs, local, ignored),
                             annotations(ours, theirs))
                     .flatMap(Optional::stream)
@@ -109,13 +115,45 @@ final class Definitions {
                                 DurationText.format(theirs.rule().keepFiringFor())));
     }
 
+    private static Optional<Cause> interval(RulePair.Ours ours, RulePair.Theirs theirs) {
+        return differing(
+                        Reason.DIFFERENT_INTERVAL,
+                        "The group's interval is",
+                        DurationText.format(ours.group().interval()),
+                        DurationText.format(theirs.rule().group().interval()))
+                .map(cause ->
+                        new Cause(
+                                cause.reason(),
+                                cause.detail()
+                                        + " A group without one takes evaluation.interval from"
+                                        + " tocsin.yml."));
+    }
+
+    private static Optional<Cause> limit(RulePair.Ours ours, RulePair.Theirs theirs) {
+        return theirs.rule()
+                .group()
+                .limit()
+                .flatMap(limit ->
+                        differing(
+                                Reason.DIFFERENT_LIMIT,
+                                "The group's limit is",
+                                limit(ours.group().spec().limit()),
+                                limit(limit)));
+    }
+
+    private static String limit(int limit) {
+        return limit > 0 ? String.valueOf(limit) : "not set";
+    }
+
     /// vmalert lists its external labels among those of each rule, but not `alertgroup`.
     private static Optional<Cause> labels(
             RulePair.Ours ours, RulePair.Theirs theirs, Labelling local, Set<String> ignored) {
         Labels other = theirs.rule().labels().without(ignored);
         Labels own =
                 local.withExternal(ours.labels())
-                        .filter(name -> ours.labels().has(name) || other.has(name))
+                        .filter(name ->
+                                other.has(name)
+                                        || (ours.labels().has(name) && !ours.source().has(name)))
                         .filter(name ->
                                 !name.equals(LabelComparison.ALERT_GROUP) || other.has(name))
                         .without(ignored);

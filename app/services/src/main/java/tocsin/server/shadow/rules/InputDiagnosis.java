@@ -4,6 +4,7 @@ import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Expr;
+import tocsin.promql.ast.Operator;
 import tocsin.rules.promql.Selectors;
 import tocsin.server.explain.LiveData;
 import tocsin.server.shadow.rules.Cause.Reason;
@@ -44,6 +45,8 @@ final class InputDiagnosis {
     private final Series.Source storage;
     private final Labels result;
     private final Instant at;
+
+    /// The labels that remote write adds and the rule sees.
     private final Labels external;
 
     /// Reported only if no series that the server has explains the difference.
@@ -59,13 +62,18 @@ final class InputDiagnosis {
         this.storage = round.local().storageOf(rule.group().spec());
         this.result = result;
         this.at = at;
-        this.external = server.labelling().external();
+        this.external = server.labelling().external().without(rule.source().toMap().keySet());
     }
 
     Cause cause() throws IOException {
         Optional<Cause> ofInput = firstCause(this::compare);
         if (ofInput.isPresent()) {
             return ofInput.get();
+        }
+        var joins = new BrokenJoins(round, rule, server, at);
+        Optional<Cause> join = joins.find();
+        if (join.isPresent()) {
+            return join.get();
         }
         boolean chained = round.readsRecorded(rule);
         if (lastResort
@@ -78,6 +86,10 @@ final class InputDiagnosis {
                     Reason.TIMING,
                     "Both sides have the same input, but evaluate at different times within the"
                             + " interval, or with another query_offset.");
+        }
+        Optional<Cause> union = joins.find(Operator.OR::equals);
+        if (union.isPresent()) {
+            return union.get();
         }
         return sampled
                 ? new Cause(
@@ -236,8 +248,7 @@ final class InputDiagnosis {
     }
 
     private Labels key(Labels labels) {
-        return labels.without(round.config().ignoredLabels())
-                .filter(name -> !labels.get(name).equals(external.get(name)));
+        return round.asInServer(server, labels);
     }
 
     private Optional<Cause> externalMatcher(List<Matcher> matchers) {
@@ -251,7 +262,8 @@ final class InputDiagnosis {
                         new Cause(
                                 Reason.EXTERNAL_LABEL,
                                 "The matcher %s tests an external label, which the server's series have only after remote write."
-                                        .formatted(matcher)));
+                                                .formatted(matcher)
+                                        + round.perSourceAdvice(rule, matcher.name())));
     }
 
     private Optional<Cause> recordedTwice(List<Series> own) {
@@ -277,6 +289,16 @@ final class InputDiagnosis {
         Labels labels = series.labels();
         if (isRecorded(labels)) {
             return inputRule(labels);
+        }
+        Labels source = rule.source();
+        Labels other =
+                labels.filter(
+                        name -> source.has(name) && !source.get(name).equals(labels.get(name)));
+        if (!other.isEmpty()) {
+            return new Cause(
+                    Reason.EXTERNAL_LABEL,
+                    "Remote write keeps the labels %s of %s, so it counts as another source. Rename them when scraping, or tell the sources apart by another label."
+                            .formatted(other, text(labels)));
         }
         List<Optional<Labels>> written = server.labelling().written(labels);
         var dropped =
@@ -320,15 +342,30 @@ final class InputDiagnosis {
                 : new Cause(
                         Reason.OTHER_SENDER,
                         "Tocsin also reads %s, which the server does not have. It comes from another sender or from Tocsin's own metrics."
-                                .formatted(text(labels)));
+                                        .formatted(text(labels))
+                                + apartBy(labels)
+                                        .map(name -> round.perSourceAdvice(rule, name))
+                                        .orElse(""));
+    }
+
+    /// An external label that tells the server's series from one of another sender.
+    private Optional<String> apartBy(Labels other) {
+        return external
+                .without(server.labelling().replicaLabels())
+                .without(round.config().ignoredLabels())
+                .filter(name -> !external.get(name).equals(other.get(name)))
+                .toMap()
+                .keySet()
+                .stream()
+                .sorted()
+                .findFirst();
     }
 
     /// Compares the samples of a series that both sides have.
     private Optional<Cause> samples(Series ours, Series theirs, Duration reach) {
         if (isRecorded(theirs.labels())) {
-            return round.recorded(name(theirs.labels()))
-                    .filter(Round.Recorded.DIFFERENTLY::equals)
-                    .map(_ -> inputRule(theirs.labels()));
+            return Optional.of(inputRule(theirs.labels()))
+                    .filter(_ -> round.isRecordedDifferently(name(theirs.labels()), rule));
         }
         NavigableMap<Long, Double> due =
                 theirs.points().headMap(round.settled().toEpochMilli(), true);
@@ -403,7 +440,7 @@ final class InputDiagnosis {
     }
 
     private boolean isRecorded(Labels labels) {
-        return round.recorded(name(labels)).isPresent();
+        return round.isRecorded(name(labels));
     }
 
     private static String name(Labels labels) {

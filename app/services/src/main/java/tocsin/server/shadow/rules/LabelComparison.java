@@ -17,7 +17,10 @@ final class LabelComparison {
     private final Set<String> ofRule = new HashSet<>();
     private final Set<String> added = new HashSet<>(Set.of(ALERT_GROUP));
 
+    private final boolean severalServers;
+
     LabelComparison(RulePair pair, Labelling local, Set<String> ignored) {
+        severalServers = pair.theirs().size() > 1;
         external.addAll(local.external().toMap().keySet());
         pair.ours().ifPresent(ours -> ofRule.addAll(ours.rule().spec().labels().keySet()));
         for (RulePair.Theirs theirs : pair.theirs()) {
@@ -48,7 +51,10 @@ final class LabelComparison {
                     Reason.EXTERNAL_LABEL,
                     observed
                             + " Give tocsin.yml the server's external_labels, and its"
-                            + " alert_relabel_configs if they change these labels.");
+                            + " alert_relabel_configs if they change these labels."
+                            + (severalServers
+                                    ? " If the servers differ in them, set evaluation.per_source."
+                                    : ""));
         }
         if (names.contains(ALERT_GROUP)) {
             return new Cause(

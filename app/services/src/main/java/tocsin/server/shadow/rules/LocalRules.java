@@ -5,6 +5,7 @@ import tocsin.rules.InheritedTimer;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 
+import java.time.Duration;
 import java.util.List;
 
 /// The rules of this member.
@@ -17,6 +18,9 @@ public interface LocalRules {
 
     /// Whether a group reads the embedded store, to which the servers send their samples.
     boolean readsEmbeddedStore(RuleGroupSpec group);
+
+    /// The offset that applies to a group: its own, or the default.
+    Duration queryOffset(RuleGroupSpec group);
 
     /// The external labels and `alert_relabel_configs` of `tocsin.yml`.
     Labelling labelling();

@@ -2,13 +2,14 @@ package tocsin.server.shadow.rules;
 
 import tocsin.config.ShadowRules;
 import tocsin.labels.Labels;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.Selectors;
 
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /// What the comparisons of one round share, including its allowance of queries to the servers.
 final class Round {
@@ -27,18 +28,13 @@ final class Round {
     private final ShadowRules config;
     private final LocalRules local;
     private final Instant now;
-    private final Map<String, Recorded> recorded;
+
+    /// The metrics that rules record, each with the sources for which its rule is known to differ.
+    private final Map<String, Set<Labels>> recorded;
+
     private int diagnoses;
 
-    /// What is known about a metric that rules record.
-    enum Recorded {
-        /// Both sides record it, and no difference is known.
-        ALIKE,
-        /// Its rule differs, or exists on one side only.
-        DIFFERENTLY
-    }
-
-    Round(ShadowRules config, LocalRules local, Instant now, Map<String, Recorded> recorded) {
+    Round(ShadowRules config, LocalRules local, Instant now, Map<String, Set<Labels>> recorded) {
         this.config = config;
         this.local = local;
         this.now = now;
@@ -62,8 +58,28 @@ final class Round {
         return now.minus(config.tolerance());
     }
 
-    Optional<Recorded> recorded(String metric) {
-        return Optional.ofNullable(recorded.get(metric));
+    boolean isRecorded(String metric) {
+        return recorded.containsKey(metric);
+    }
+
+    /// Whether a rule that records a metric differs, in the series that another rule reads.
+    boolean isRecordedDifferently(String metric, RulePair.Ours reader) {
+        return recorded.getOrDefault(metric, Set.of()).stream()
+                .anyMatch(source -> SourceGroups.mayHold(source, reader.source()));
+    }
+
+    /// A sentence to append that suggests `per_source` with a label; empty where it cannot be used.
+    String perSourceAdvice(RulePair.Ours rule, String label) {
+        if (!rule.source().isEmpty()) {
+            return " Adding %s to the labels of evaluation.per_source avoids this."
+                    .formatted(label);
+        }
+        return rule.group().spec().scope().isEmpty()
+                        && !rule.group().spec().file().contains("://")
+                        && local.readsEmbeddedStore(rule.group().spec())
+                ? " With evaluation.per_source and the label %s, the rule needs no change."
+                        .formatted(label)
+                : "";
     }
 
     /// Whether an expression reads the results of rules, which the sides write at different times.
@@ -91,6 +107,13 @@ final class Round {
         return external.filter(
                         name -> result.has(name) && !result.get(name).equals(external.get(name)))
                 .isEmpty();
+    }
+
+    /// Labels without those that remote write adds, and without the ignored ones.
+    Labels asInServer(Server server, Labels labels) {
+        Labels external = server.labelling().external();
+        return labels.without(config.ignoredLabels())
+                .filter(name -> !labels.get(name).equals(external.get(name)));
     }
 
     void queryFailed() {

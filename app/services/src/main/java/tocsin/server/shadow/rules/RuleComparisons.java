@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The running comparisons of all rules, on the member that publishes them. One thread at a time.
@@ -30,6 +32,7 @@ final class RuleComparisons {
     private static final int RECHECK_ROUNDS = 4;
 
     private final Map<String, Tracked> rules = new HashMap<>();
+    private final QueryOffsets offsets = new QueryOffsets();
     private int rounds;
 
     private static final class Tracked {
@@ -71,6 +74,7 @@ final class RuleComparisons {
             }
         }
         var round = new Round(config, local, now, recorded(pairs));
+        offsets.measure(pairs, round);
         // Alerts and series take turns at the allowance of diagnoses.
         if (rounds++ % 2 == 0) {
             compareSeries(pairs, round);
@@ -101,18 +105,18 @@ final class RuleComparisons {
         return Objects.requireNonNull(rules.get(pair.key()));
     }
 
-    private Map<String, Round.Recorded> recorded(List<RulePair> pairs) {
-        var recorded = new HashMap<String, Round.Recorded>();
-        recorded.put("ALERTS", Round.Recorded.ALIKE);
-        recorded.put("ALERTS_FOR_STATE", Round.Recorded.ALIKE);
+    private Map<String, Set<Labels>> recorded(List<RulePair> pairs) {
+        var recorded = new HashMap<String, Set<Labels>>();
+        recorded.put("ALERTS", new HashSet<>());
+        recorded.put("ALERTS_FOR_STATE", new HashSet<>());
         for (RulePair pair : pairs) {
             if (pair.name().alerting()) {
                 continue;
             }
-            if (tracked(pair).log.current(Subject.SERIES).isEmpty()) {
-                recorded.putIfAbsent(pair.name().rule(), Round.Recorded.ALIKE);
-            } else {
-                recorded.put(pair.name().rule(), Round.Recorded.DIFFERENTLY);
+            Set<Labels> differing =
+                    recorded.computeIfAbsent(pair.name().rule(), _ -> new HashSet<>());
+            if (!tracked(pair).log.current(Subject.SERIES).isEmpty()) {
+                differing.add(pair.ours().map(RulePair.Ours::source).orElse(Labels.EMPTY));
             }
         }
         return recorded;
@@ -149,7 +153,7 @@ final class RuleComparisons {
             Duration pause = pair.interval();
             try {
                 if (pair.name().alerting()) {
-                    rule.aboutSeries = missingInput(pair, round);
+                    rule.aboutSeries = whileQuiet(pair, round);
                     pause =
                             round.config()
                                     .interval()
@@ -161,7 +165,8 @@ final class RuleComparisons {
                     SeriesComparison.Outcome outcome = SeriesComparison.of(pair, round);
                     rule.matchingSeries = outcome.matching();
                     rule.log.replace(Subject.SERIES, outcome.differences(), round.now());
-                    rule.aboutSeries = Optional.empty();
+                    boolean isEmpty = outcome.matching() == 0 && outcome.differences().isEmpty();
+                    rule.aboutSeries = isEmpty ? brokenJoin(pair, round) : Optional.empty();
                 }
             } catch (IOException e) {
                 round.queryFailed();
@@ -177,7 +182,8 @@ final class RuleComparisons {
         }
     }
 
-    private static Optional<Finding> missingInput(RulePair pair, Round round) throws IOException {
+    /// What would keep an alerting rule from firing in Tocsin when it fires in a server.
+    private static Optional<Finding> whileQuiet(RulePair pair, Round round) throws IOException {
         for (RulePair.Theirs theirs : pair.theirs()) {
             Optional<Cause> cause =
                     new InputDiagnosis(
@@ -192,6 +198,27 @@ final class RuleComparisons {
                         Result.DIFFERENT,
                         cause.get().after("The rule lacks input in Tocsin."),
                         round.now());
+            }
+            Optional<Finding> unfiltered = new QuietComparison(round, pair, theirs).find();
+            if (unfiltered.isPresent()) {
+                return unfiltered;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A recording rule that has no result on either side may have one later in the server alone.
+    private static Optional<Finding> brokenJoin(RulePair pair, Round round) throws IOException {
+        for (RulePair.Theirs theirs : pair.theirs()) {
+            Optional<Cause> cause =
+                    new BrokenJoins(
+                                    round,
+                                    pair.ours().orElseThrow(),
+                                    theirs.server(),
+                                    round.settled())
+                            .find();
+            if (cause.isPresent()) {
+                return aboutRule(Result.DIFFERENT, cause.get(), round.now());
             }
         }
         return Optional.empty();
@@ -217,6 +244,9 @@ final class RuleComparisons {
             rule.matchingSeries = 0;
         } else if (pair.isComparable()) {
             rule.aboutSeries.ifPresent(ofRule::add);
+            for (RulePair.Theirs theirs : pair.theirs()) {
+                offsets.compare(pair.ours().get(), theirs, round).ifPresent(ofRule::add);
+            }
         }
         rule.log.replace(Subject.RULE, ofRule, now);
         var unlisted = new EnumMap<Result, Integer>(Result.class);

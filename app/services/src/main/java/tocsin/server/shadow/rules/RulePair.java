@@ -4,6 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -30,6 +31,11 @@ record RulePair(String key, int position, Optional<Ours> ours, List<Theirs> thei
 
         Labels labels() {
             return Labels.of(rule.spec().labels());
+        }
+
+        /// The labels of its source; empty if its group reads all sources.
+        Labels source() {
+            return SourceGroups.sourceOf(group.spec());
         }
 
         Duration holdFor() {
@@ -67,7 +73,7 @@ record RulePair(String key, int position, Optional<Ours> ours, List<Theirs> thei
     Duration interval() {
         return Stream.concat(
                         ours.stream().map(own -> own.group().interval()),
-                        theirs.stream().map(other -> other.rule().interval()))
+                        theirs.stream().map(other -> other.rule().group().interval()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }

@@ -12,14 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /// Finds each rule of Tocsin among those of the servers. Rules pair only if they have the same type
 /// and name. Among those, the most similar pair first, so that an edited or moved rule is still
-/// compared.
+/// compared. The copy of a rule for a source pairs only with the servers of that source.
 final class RulePairing {
     private static final List<Function<Traits, List<Object>>> CRITERIA =
             List.of(
-                    rule -> List.of(rule.name().groupKey(), rule.labels(), rule.expression()),
+                    rule ->
+                            List.of(
+                                    rule.name().writtenGroupKey(),
+                                    rule.labels(),
+                                    rule.expression()),
                     rule -> List.of(rule.name().group(), rule.labels(), rule.expression()),
                     rule -> List.of(rule.name().group(), rule.expression()),
                     rule -> List.of(rule.name().group(), rule.labels()),
@@ -53,13 +58,23 @@ final class RulePairing {
         }
         List<Traits> traits =
                 ours.stream()
-                        .map(own -> new Traits(own.name(), own.labels(), own.expression()))
+                        .map(own ->
+                                new Traits(
+                                        own.name(),
+                                        own.labels().without(own.source().toMap().keySet()),
+                                        own.expression()))
                         .toList();
         List<List<RulePair.Theirs>> partners =
                 ours.stream().<List<RulePair.Theirs>>map(_ -> new ArrayList<>()).toList();
         var unpaired = new ArrayList<RulePair.Theirs>();
+        List<Labels> sources = ours.stream().map(RulePair.Ours::source).toList();
         for (Server server : servers) {
-            unpaired.addAll(pair(traits, partners, server, format));
+            List<Integer> eligible =
+                    IntStream.range(0, ours.size())
+                            .filter(i -> server.sendsAs(sources.get(i)))
+                            .boxed()
+                            .toList();
+            unpaired.addAll(pair(traits, eligible, partners, server, format));
         }
         var pairs = new ArrayList<RulePair>();
         var keys = new HashMap<String, Integer>();
@@ -83,6 +98,7 @@ final class RulePairing {
     /// Adds a server's rules to the partners of ours, and returns those that are left.
     private static List<RulePair.Theirs> pair(
             List<Traits> ours,
+            List<Integer> eligible,
             List<List<RulePair.Theirs>> partners,
             Server server,
             UnaryOperator<String> format) {
@@ -94,7 +110,7 @@ final class RulePairing {
         var taken = new HashSet<Integer>();
         for (Function<Traits, List<Object>> criterion : CRITERIA) {
             var free = new HashMap<List<Object>, List<Integer>>();
-            for (int i = 0; i < ours.size(); i++) {
+            for (int i : eligible) {
                 if (!taken.contains(i)) {
                     free.computeIfAbsent(ours.get(i).by(criterion), _ -> new ArrayList<>()).add(i);
                 }

@@ -154,7 +154,7 @@ public final class RuleShadow {
             publish(Map.of(ROUND, new ComparisonEntry.Round(now, errors, List.of())));
             return;
         }
-        var warnings = new ArrayList<>(SetupCheck.warnings(pairs, groups, config));
+        var warnings = new ArrayList<>(SetupCheck.warnings(pairs, groups, servers, config));
         if (pairs.size() > MAX_RULES) {
             warnings.add(
                     "Only the first "

@@ -11,6 +11,9 @@ import tocsin.http.HttpSender;
 import tocsin.storage.remote.internal.QueryRequest;
 import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.url.WebUrl;
+import tocsin.yaml.Fields;
+import tocsin.yaml.Problems;
+import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
 import java.net.URI;
@@ -48,11 +51,13 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
         }
         List<URI> storage =
                 settings.queryUrls().isEmpty() ? List.of(replica) : settings.queryUrls();
-        Optional<Labelling> labelling = labelling(replica);
+        Optional<String> config = config(replica);
+        Optional<Labelling> labelling = config.flatMap(Labelling::ofPrometheus);
         return new Server(
                 shown(replica),
                 labelling.orElse(Labelling.NONE),
                 labelling.isPresent(),
+                config.flatMap(ServerClient::defaultOffset),
                 (expression, at) -> first(storage, url -> query(url, expression, at)),
                 settings.urls().stream()
                         .filter(url -> settings.queryUrls().isEmpty() && !url.equals(replica))
@@ -61,13 +66,21 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
                 rules);
     }
 
-    /// Empty if the server does not show a configuration that can be read. vmalert has none, and
-    /// shows its external labels as part of each rule.
-    private Optional<Labelling> labelling(URI replica) throws IOException {
+    /// Empty if the server does not show its configuration. vmalert has none, and shows its
+    /// external labels as part of each rule.
+    private Optional<String> config(URI replica) throws IOException {
         HttpSender.Whole response = get(replica, "status/config");
         return response.status() / 100 == 4 && response.status() != TOO_MANY_REQUESTS
                 ? Optional.empty()
-                : Labelling.ofPrometheus(read(response).data().path("yaml").asText());
+                : Optional.of(read(response).data().path("yaml").asText());
+    }
+
+    private static Optional<Duration> defaultOffset(String config) {
+        var problems = new Problems();
+        return YamlReader.read("prometheus.yml", config, problems)
+                .flatMap(top -> Fields.of(top, problems).fields("global"))
+                .map(global -> global.duration("rule_query_offset").orElse(Duration.ZERO))
+                .filter(_ -> problems.isEmpty());
     }
 
     private static Server.Rule rule(JsonNode group, JsonNode rule) {
@@ -77,7 +90,15 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
                         group.path("name").asText(),
                         rule.path("name").asText(),
                         rule.path("type").asText().equals("alerting")),
-                seconds(group.path("interval")),
+                new Server.Group(
+                        seconds(group.path("interval")),
+                        Optional.of(group.path("limit"))
+                                .filter(JsonNode::isNumber)
+                                .map(JsonNode::asInt),
+                        Optional.of(group.path("eval_delay"))
+                                .filter(JsonNode::isNumber)
+                                .map(ServerClient::seconds),
+                        time(group.path("lastEvaluation"))),
                 rule.path("query").asText(),
                 seconds(rule.path("duration")),
                 seconds(

@@ -6,6 +6,7 @@ import tocsin.rules.RuleGroupView;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,10 @@ final class SetupCheck {
     private SetupCheck() {}
 
     static List<String> warnings(
-            List<RulePair> pairs, List<RuleGroupView> groups, ShadowRules config) {
+            List<RulePair> pairs,
+            List<RuleGroupView> groups,
+            List<Server> servers,
+            ShadowRules config) {
         var warnings = new ArrayList<String>();
         for (ShadowRules.Selector selector : config.live()) {
             if (groups.stream()
@@ -28,10 +32,38 @@ final class SetupCheck {
                                 + " of shadow_rules.live selects no rule group.");
             }
         }
+        servers.forEach(server -> withoutSource(server, pairs).ifPresent(warnings::add));
         if (pairs.isEmpty()) {
             warnings.add("Neither side has a rule group that shadow_rules.groups selects.");
         }
         return warnings;
+    }
+
+    /// Warns of a server's groups that Tocsin evaluates only for other sources.
+    private static Optional<String> withoutSource(Server server, List<RulePair> pairs) {
+        var copied = new HashSet<String>();
+        var served = new HashSet<String>();
+        for (RulePair pair : pairs) {
+            pair.ours()
+                    .ifPresent(ours ->
+                            (server.sendsAs(ours.source()) ? served : copied)
+                                    .add(pair.name().group()));
+        }
+        List<String> groups =
+                server.rules().stream()
+                        .map(rule -> rule.name().group())
+                        .filter(group -> copied.contains(group) && !served.contains(group))
+                        .toList();
+        return groups.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        ("%s shows the external labels %s, which are those of no source of these"
+                             + " groups: %s. Check that its samples arrive, and the labels and"
+                             + " max_sources of evaluation.per_source.")
+                                .formatted(
+                                        server.name(),
+                                        server.labelling().external(),
+                                        names(groups)));
     }
 
     /// Warns of the groups in shadow mode that have alerting rules which no server has.
@@ -73,7 +105,10 @@ final class SetupCheck {
                             .external()
                             .without(server.labelling().replicaLabels())
                             .without(config.ignoredLabels());
-            Labels lacking = theirs.filter(name -> !local.labelling().external().has(name));
+            Labels lacking =
+                    theirs.filter(name ->
+                            !local.labelling().external().has(name)
+                                    && !isAddedBySources(name, server, pairs));
             if (!lacking.isEmpty()) {
                 notes.add(
                         "%s has the external labels %s, and tocsin.yml does not. Results that aggregate them away will lack them."
@@ -102,6 +137,19 @@ final class SetupCheck {
                             + ". Remove them from its rule files.");
         }
         return notes;
+    }
+
+    /// Whether all rules that are compared with a server get a label from their source.
+    private static boolean isAddedBySources(String label, Server server, List<RulePair> pairs) {
+        List<RulePair.Ours> compared =
+                pairs.stream()
+                        .filter(pair ->
+                                pair.theirs().stream()
+                                        .anyMatch(theirs ->
+                                                theirs.server().name().equals(server.name())))
+                        .flatMap(pair -> pair.ours().stream())
+                        .toList();
+        return !compared.isEmpty() && compared.stream().allMatch(ours -> ours.source().has(label));
     }
 
     /// Which remote write leads to Tocsin is unknown, so this is true only if all send the metric.

@@ -11,6 +11,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -24,9 +25,11 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.yaml.Problems;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +60,14 @@ final class Sides implements LocalRules {
     Map<String, ComparisonEntry.Rule> published = Map.of();
     Instant now = START;
     boolean shadow = true;
+    Duration ourOffset = Duration.ZERO;
+    Duration theirDefaultOffset = Duration.ZERO;
+    Duration theirInterval = INTERVAL;
+    Optional<Duration> theirShownOffset = Optional.empty();
     List<InheritedTimer> timers = List.of();
+
+    /// If there are any, Tocsin has a copy of the group for each.
+    List<Labels> sources = List.of();
 
     private final RuleGroupSpec group;
     private final ShadowRules config =
@@ -78,6 +88,10 @@ final class Sides implements LocalRules {
                         new EngineMetrics(new PrometheusRegistry()));
         int queries;
 
+        Series.Source readBy(RuleGroupSpec reader) {
+            return (expression, at) -> query(SourceGroups.engineOf(reader, engine), expression, at);
+        }
+
         /// Adds a sample every 15 s, between two times in seconds after the start.
         void add(Labels labels, long from, long to, LongToDoubleFunction value) {
             for (long second = from; second <= to; second += 15) {
@@ -91,9 +105,21 @@ final class Sides implements LocalRules {
         }
 
         @Override
-        public List<Series> query(String expression, Instant at) {
+        public List<Series> query(String expression, Instant at) throws IOException {
+            return query(engine, expression, at);
+        }
+
+        private List<Series> query(Engine view, String expression, Instant at) throws IOException {
             queries++;
-            return switch (engine.instant(expression, at.toEpochMilli(), Engine.Wishes.none())
+            try {
+                return evaluate(view, expression, at);
+            } catch (QueryException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        private static List<Series> evaluate(Engine view, String expression, Instant at) {
+            return switch (view.instant(expression, at.toEpochMilli(), Engine.Wishes.none())
                     .value()) {
                 case Result.Value.Vector(var samples) ->
                         samples.stream()
@@ -119,10 +145,15 @@ final class Sides implements LocalRules {
 
     /// @param rules in YAML, separated by commas
     Sides(String rules) {
+        this("", rules);
+    }
+
+    /// @param settings those of the group in Tocsin, each followed by a comma
+    Sides(String settings, String rules) {
         group =
                 RuleFile.read(
                                 "r.yml",
-                                "groups: [{name: g, rules: [" + rules + "]}]",
+                                "groups: [{name: g, " + settings + " rules: [" + rules + "]}]",
                                 _ -> {},
                                 new Problems())
                         .getFirst();
@@ -145,6 +176,18 @@ final class Sides implements LocalRules {
     }
 
     List<RulePair> pairs() {
+        return RulePairing.of(groups(), List.of(server()), config, UnaryOperator.identity());
+    }
+
+    List<String> warnings() {
+        return SetupCheck.warnings(pairs(), groups(), List.of(server()), config);
+    }
+
+    List<String> notes() {
+        return SetupCheck.notes(pairs(), List.of(server()), config, this);
+    }
+
+    private Server server() {
         List<Server.Rule> rules =
                 group.rules().stream()
                         .map(rule ->
@@ -154,7 +197,11 @@ final class Sides implements LocalRules {
                                                 "g",
                                                 rule.name(),
                                                 rule instanceof RuleSpec.Alerting),
-                                        INTERVAL,
+                                        new Server.Group(
+                                                theirInterval,
+                                                Optional.of(0),
+                                                theirShownOffset,
+                                                now),
                                         rule.expression(),
                                         rule instanceof RuleSpec.Alerting alerting
                                                 ? alerting.holdFor()
@@ -166,8 +213,14 @@ final class Sides implements LocalRules {
                                         "",
                                         List.copyOf(theirAlerts)))
                         .toList();
-        var server = new Server("p", theirLabelling, true, theirs, otherReplicas, rules);
-        return RulePairing.of(groups(), List.of(server), config, UnaryOperator.identity());
+        return new Server(
+                "p",
+                theirLabelling,
+                true,
+                Optional.of(theirDefaultOffset),
+                theirs,
+                otherReplicas,
+                rules);
     }
 
     /// Runs a round every 15 s, and passes what it publishes through its encoding.
@@ -206,8 +259,14 @@ final class Sides implements LocalRules {
 
     @Override
     public List<RuleGroupView> groups() {
+        return sources.isEmpty()
+                ? List.of(view(group))
+                : sources.stream().map(source -> view(SourceGroups.copy(group, source))).toList();
+    }
+
+    private RuleGroupView view(RuleGroupSpec spec) {
         List<RuleView> rules =
-                group.rules().stream()
+                spec.rules().stream()
                         .map(rule ->
                                 new RuleView(
                                         rule,
@@ -217,29 +276,40 @@ final class Sides implements LocalRules {
                                         "",
                                         Optional.of(now),
                                         Duration.ZERO,
-                                        ourAlerts,
+                                        ourAlerts.stream()
+                                                .filter(alert ->
+                                                        spec.scope()
+                                                                .map(scope ->
+                                                                        scope.contains(
+                                                                                alert.labels()))
+                                                                .orElse(true))
+                                                .toList(),
                                         RuleGroupView.History.NONE))
                         .toList();
-        return List.of(
-                new RuleGroupView(
-                        group,
-                        INTERVAL,
-                        rules,
-                        Optional.of(now),
-                        Duration.ZERO,
-                        List.of(),
-                        Optional.empty(),
-                        shadow));
+        return new RuleGroupView(
+                spec,
+                INTERVAL,
+                rules,
+                Optional.of(now),
+                Duration.ZERO,
+                List.of(),
+                Optional.empty(),
+                shadow);
     }
 
     @Override
-    public Series.Source storageOf(RuleGroupSpec any) {
-        return ours;
+    public Series.Source storageOf(RuleGroupSpec reader) {
+        return ours.readBy(reader);
     }
 
     @Override
     public boolean readsEmbeddedStore(RuleGroupSpec any) {
         return true;
+    }
+
+    @Override
+    public Duration queryOffset(RuleGroupSpec spec) {
+        return spec.queryOffset().orElse(ourOffset);
     }
 
     @Override

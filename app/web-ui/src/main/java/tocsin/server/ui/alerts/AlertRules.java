@@ -67,6 +67,7 @@ public record AlertRules(RuleStatusService rules, Queries queries) {
             for (RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Alerting spec
                         && spec.name().equals(alert.name())
+                        && queries.storages().contains(queries.storageOf(group.spec()))
                         && linked.map(rule.query()::equals)
                                 .orElseGet(() -> hasStaticLabels(alert, spec))) {
                     return Optional.of(

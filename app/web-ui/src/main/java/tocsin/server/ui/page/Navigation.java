@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 record Navigation(List<Item> direct, List<Group> groups) {
     static final String RULE_EDITOR = "rule-groups";
 
+    static final String ON_CALL = "on-call";
+
     record Item(String name, String path, boolean current) {}
 
     /// Entries that open under one heading.
@@ -21,7 +23,10 @@ record Navigation(List<Item> direct, List<Group> groups) {
 
     static Navigation of(String current) {
         return new Navigation(
-                List.of(item("Alerts", "", current), item("Silences", "silences", current)),
+                List.of(
+                        item("Alerts", "", current),
+                        item("Silences", "silences", current),
+                        item("On call", ON_CALL, current)),
                 List.of(
                         group(
                                 "Investigate",
@@ -71,7 +76,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
     /// Without the pages at some paths.
     Navigation without(Set<String> refused) {
         return new Navigation(
-                direct,
+                direct.stream().filter(item -> !refused.contains(item.path())).toList(),
                 groups.stream()
                         .map(each ->
                                 new Group(

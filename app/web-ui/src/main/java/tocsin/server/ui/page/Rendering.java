@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
@@ -49,6 +50,7 @@ public final class Rendering {
     private final Banner banner;
     private final TeamPicker picker;
     private final boolean hasRuleEditor;
+    private final BooleanSupplier hasSchedules;
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
@@ -59,11 +61,17 @@ public final class Rendering {
     }
 
     public Rendering(Assets assets, Banner banner, TeamPicker picker) {
-        this(assets, banner, picker, false);
+        this(assets, banner, picker, false, () -> false);
     }
 
-    /// Renders pages that may link to the rule editor.
-    public Rendering(Assets assets, Banner banner, TeamPicker picker, boolean hasRuleEditor) {
+    /// Renders pages that may link to the rule editor and to the schedules.
+    public Rendering(
+            Assets assets,
+            Banner banner,
+            TeamPicker picker,
+            boolean hasRuleEditor,
+            BooleanSupplier hasSchedules) {
+        this.hasSchedules = hasSchedules;
         this.hasRuleEditor = hasRuleEditor;
         this.picker = picker;
         this.banner = banner;
@@ -251,7 +259,11 @@ public final class Rendering {
         boolean confined = TeamPicker.viewable().isPresent();
         Navigation navigation =
                 Navigation.of(page.section())
-                        .without(hasRuleEditor ? Set.of() : Set.of(Navigation.RULE_EDITOR));
+                        .without(hasRuleEditor ? Set.of() : Set.of(Navigation.RULE_EDITOR))
+                        .without(
+                                hasSchedules.getAsBoolean()
+                                        ? Set.of()
+                                        : Set.of(Navigation.ON_CALL));
         String root = root(uri);
         return new Frame(
                 page.title(),

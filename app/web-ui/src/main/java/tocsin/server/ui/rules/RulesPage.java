@@ -207,9 +207,11 @@ public final class RulesPage {
                 !view.health().equals("err"),
                 view.lastError(),
                 view.query(),
-                GraphPage.link(view.query(), queries.storageOf(group.spec()))
-                        .with("threshold", alerting.isPresent() ? "1" : "")
-                        .toString(),
+                queries.storages().contains(queries.storageOf(group.spec()))
+                        ? GraphPage.link(view.query(), queries.storageOf(group.spec()))
+                                .with("threshold", alerting.isPresent() ? "1" : "")
+                                .toString()
+                        : "",
                 alerting.map(each -> length(each.holdFor())).orElse(""),
                 alerting.map(each -> length(each.keepFiringFor())).orElse(""),
                 AlertRow.chips(Labels.of(spec.labels()), AlertQuery.ALL),
@@ -237,7 +239,8 @@ public final class RulesPage {
         List<AlertRow.Chip> chips = AlertRow.chips(alert.labels(), AlertQuery.ALL);
         return switch (alert.effect()) {
             case HELD ->
-                    new Late("held", "Keeps its state while samples are overdue", since, chips);
+                    new Late(
+                            "held", "Its resolution waits while samples are overdue", since, chips);
             case FROM_BACKLOG ->
                     new Late("from backlog", "Sent late, with its original times", since, chips);
             case WITHDRAWN ->

@@ -1,6 +1,7 @@
 package tocsin.server.ui.silences;
 
 import tocsin.labels.Matcher;
+import tocsin.labels.internal.Contradictions;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.PostedSilence;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
@@ -39,7 +40,13 @@ record SilenceEditor(
     }
 
     /// The current alerts that silences match.
-    record Preview(int count, String total, boolean any, List<AlertRow> rows, String more) {}
+    record Preview(
+            int count,
+            String total,
+            boolean any,
+            List<AlertRow> rows,
+            String more,
+            List<String> warnings) {}
 
     sealed interface Outcome {
         record Saved(List<String> ids) implements Outcome {}
@@ -202,6 +209,9 @@ record SilenceEditor(
                         .limit(PREVIEW_ROWS)
                         .map(alert -> AlertRow.of(alert, snapshot, AlertQuery.ALL, Set.of()))
                         .toList(),
-                matched.size() > PREVIEW_ROWS ? String.valueOf(matched.size() - PREVIEW_ROWS) : "");
+                matched.size() > PREVIEW_ROWS ? String.valueOf(matched.size() - PREVIEW_ROWS) : "",
+                silences.stream()
+                        .flatMap(matchers -> Contradictions.warning(matchers).stream())
+                        .toList());
     }
 }

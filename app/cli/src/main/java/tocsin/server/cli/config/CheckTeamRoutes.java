@@ -1,0 +1,66 @@
+package tocsin.server.cli.config;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tocsin.config.FragmentReader;
+import tocsin.config.RoutingFragment;
+import tocsin.labels.Scope;
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.ConfigFiles;
+import tocsin.server.cli.command.Globals;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/// `check team-routes`: validates files for a team's `route_files`.
+@Command(
+        name = "team-routes",
+        description =
+                "Check a team's route files as the server would, apart from the team's limits.")
+public final class CheckTeamRoutes implements Callable<Integer> {
+    /// Whether a file is valid does not depend on its team.
+    private static final Optional<Scope> TEAM = Optional.of(Scope.of("team", "team"));
+
+    private final Globals globals;
+
+    @Option(
+            names = "--config.file",
+            paramLabel = "FILE",
+            description =
+                    "The server's alertmanager.yml, whose global settings and templates apply.")
+    Path base = Path.of("alertmanager.yml");
+
+    @Parameters(arity = "1..*", description = "Files.")
+    List<Path> files = List.of();
+
+    public CheckTeamRoutes(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public Integer call() {
+        FragmentReader reader =
+                ConfigFiles.read(base, ConfigFiles.text(base)).fragments().orElseThrow();
+        int failures = 0;
+        for (Path file : files) {
+            var problems = new Problems();
+            var source = new RoutingFragment.Source(file.toString(), "team/routes/", TEAM, false);
+            boolean valid =
+                    reader.readInheriting(source, ConfigFiles.text(file), problems, _ -> {})
+                            .isPresent();
+            problems.warnings()
+                    .forEach(each -> globals.streams().err().println("WARNING: " + each));
+            globals.streams().out().println(valid ? file + ": valid" : problems.report().strip());
+            failures += valid ? 0 : 1;
+        }
+        if (failures > 0) {
+            throw new CommandException("failed to validate " + failures + " file(s)");
+        }
+        return 0;
+    }
+}

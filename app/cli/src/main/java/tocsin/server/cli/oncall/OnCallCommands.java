@@ -1,0 +1,232 @@
+package tocsin.server.cli.oncall;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tocsin.server.cli.command.Arguments;
+import tocsin.server.cli.command.CommandGroup;
+import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.output.Json;
+import tocsin.server.cli.output.Table;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `on-call`: shows schedules and heartbeats, and manages overrides.
+public final class OnCallCommands {
+    private static final String SCHEDULE = "The schedule's name.";
+
+    private final Globals globals;
+
+    private OnCallCommands(Globals globals) {
+        this.globals = globals;
+    }
+
+    public static CommandLine all(Globals globals) {
+        var commands = new OnCallCommands(globals);
+        return new CommandLine(new CommandGroup())
+                .addSubcommand(commands.new Show())
+                .addSubcommand(commands.new Shifts())
+                .addSubcommand(commands.new Overrides())
+                .addSubcommand(commands.new AddOverride())
+                .addSubcommand(commands.new EndOverride())
+                .addSubcommand(commands.new ListHeartbeats());
+    }
+
+    @Command(name = "show", description = "List who is on call.")
+    final class Show implements Runnable {
+        @Option(
+                names = "--at",
+                paramLabel = "<time>",
+                description = "An RFC 3339 time (default: now).")
+        private @Nullable String at;
+
+        @Override
+        public void run() {
+            list(
+                    "/schedules" + QueryString.of(time("at", at).toList()),
+                    new Table("Schedule", "On Call", "Until", "Next"),
+                    "name",
+                    "onCall",
+                    "until",
+                    "next");
+        }
+    }
+
+    @Command(name = "shifts", description = "List the shifts of a schedule.")
+    final class Shifts implements Runnable {
+        @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
+        private String schedule = "";
+
+        @Option(
+                names = "--since",
+                paramLabel = "<time>",
+                description = "An RFC 3339 time (default: now).")
+        private @Nullable String since;
+
+        @Option(
+                names = "--until",
+                paramLabel = "<time>",
+                description = "An RFC 3339 time (default: four weeks later).")
+        private @Nullable String until;
+
+        @Override
+        public void run() {
+            list(
+                    path(schedule)
+                            + "/shifts"
+                            + QueryString.of(
+                                    Stream.concat(time("since", since), time("until", until))
+                                            .toList()),
+                    new Table("Person", "Starts At", "Ends At", "Source"),
+                    "person",
+                    "startsAt",
+                    "endsAt",
+                    "source");
+        }
+    }
+
+    @Command(
+            name = "overrides",
+            description = "List the current and future overrides of a schedule.")
+    final class Overrides implements Runnable {
+        @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
+        private String schedule = "";
+
+        @Override
+        public void run() {
+            list(
+                    path(schedule) + "/overrides",
+                    new Table(
+                            "ID", "Add", "Remove", "Starts At", "Ends At", "Created By", "Comment"),
+                    "id",
+                    "add",
+                    "remove",
+                    "startsAt",
+                    "endsAt",
+                    "createdBy",
+                    "comment");
+        }
+    }
+
+    @Command(name = "override", description = "Add, remove or replace a person for a time.")
+    final class AddOverride implements Runnable {
+        @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
+        private String schedule = "";
+
+        @Option(names = "--add", paramLabel = "<person>", description = "Who comes on call.")
+        private @Nullable String add;
+
+        @Option(
+                names = "--remove",
+                paramLabel = "<person>",
+                description = "Who goes off call, or is replaced.")
+        private @Nullable String remove;
+
+        @Option(
+                names = "--start",
+                paramLabel = "<time>",
+                description = "An RFC 3339 time (default: now).")
+        private @Nullable String start;
+
+        @Option(
+                names = "--end",
+                paramLabel = "<time>",
+                required = true,
+                description = "An RFC 3339 time.")
+        private String end = "";
+
+        @Option(
+                names = {"-c", "--comment"},
+                paramLabel = "<text>",
+                description = "The reason.")
+        private @Nullable String comment;
+
+        @Override
+        public void run() {
+            ObjectNode body =
+                    Json.MAPPER
+                            .createObjectNode()
+                            .put("add", add)
+                            .put("remove", remove)
+                            .put("comment", comment)
+                            .put("createdBy", System.getProperty("user.name"));
+            Stream.concat(time("startsAt", start), time("endsAt", end))
+                    .forEach(each -> body.put(each.getKey(), each.getValue()));
+            JsonNode created = globals.own().post(path(schedule) + "/overrides", body);
+            globals.streams()
+                    .out()
+                    .print(
+                            (globals.wantsJson() ? created.toString() : created.path("id").asText())
+                                    + "\n");
+        }
+    }
+
+    @Command(name = "end-override", description = "End an override.")
+    final class EndOverride implements Runnable {
+        @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
+        private String schedule = "";
+
+        @Parameters(index = "1", paramLabel = "<id>", description = "The override's ID.")
+        private String id = "";
+
+        @Override
+        public void run() {
+            globals.own().delete(path(schedule) + "/overrides/" + QueryString.encode(id));
+        }
+    }
+
+    @Command(name = "heartbeats", description = "List heartbeats.")
+    final class ListHeartbeats implements Runnable {
+        @Override
+        public void run() {
+            list(
+                    "/heartbeats",
+                    new Table("Name", "State", "Last Ping", "Due"),
+                    "name",
+                    "state",
+                    "lastPingAt",
+                    "dueAt");
+        }
+    }
+
+    private static String path(String schedule) {
+        return "/schedules/" + QueryString.encode(schedule).replace("+", "%20").replace("%2F", "/");
+    }
+
+    private static Stream<Map.Entry<String, String>> time(String key, @Nullable String text) {
+        return text == null
+                ? Stream.empty()
+                : Stream.of(Map.entry(key, Arguments.time(text).toString()));
+    }
+
+    private void list(String path, Table table, String... fields) {
+        JsonNode rows = globals.own().get(path);
+        if (globals.wantsJson()) {
+            globals.streams().out().print(rows + "\n");
+            return;
+        }
+        for (JsonNode row : rows) {
+            table.line(
+                    Stream.of(fields)
+                            .map(row::path)
+                            .map(value ->
+                                    value.isArray()
+                                            ? value.valueStream()
+                                                    .map(JsonNode::asText)
+                                                    .collect(Collectors.joining(", "))
+                                            : value.asText())
+                            .toArray(String[]::new));
+        }
+        table.print(globals.streams().out());
+    }
+}

@@ -1,0 +1,39 @@
+package tocsin.server.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.cli.CliRun;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+final class CheckTeamRoutesTest {
+    @TempDir private Path folder;
+
+    private CliRun check(String slack) throws IOException {
+        Path server =
+                Files.writeString(
+                        folder.resolve("am.yml"),
+                        "{global: {slack_api_url: 'http://chat.example'}, route: {receiver: a},"
+                                + " receivers: [{name: a}]}");
+        Path team =
+                Files.writeString(
+                        folder.resolve("shop.yml"),
+                        "route: {receiver: b}\nreceivers: [{name: b, slack_configs: ["
+                                + slack
+                                + "]}]");
+        return CliRun.of("check", "team-routes", "--config.file=" + server, team.toString());
+    }
+
+    @Test
+    void aFileInheritsFromTheServerButCannotUseItsFiles() throws IOException {
+        assertThat(check("{}").status()).isZero();
+        CliRun wrong = check("{api_url_file: url.txt}");
+        assertThat(wrong.status()).isEqualTo(1);
+        assertThat(wrong.out()).contains("shop.yml:2", "files on the server");
+    }
+}

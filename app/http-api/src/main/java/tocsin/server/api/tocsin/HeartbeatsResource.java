@@ -1,0 +1,109 @@
+package tocsin.server.api.tocsin;
+
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+
+import tocsin.config.web.Role;
+import tocsin.labels.Quoting;
+import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.Heartbeat;
+import tocsin.oncall.internal.Heartbeats;
+import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+
+/// `/api/tocsin/v1/heartbeats`. A team has the heartbeats whose alerts are in its scope.
+@Path("/api/tocsin/v1/heartbeats")
+@Scoped(Scoping.CONFINED)
+@RequiresRole(Role.SENDER)
+public final class HeartbeatsResource {
+    private final Heartbeats heartbeats;
+    private final EventLoop loop;
+
+    public HeartbeatsResource(Heartbeats heartbeats, EventLoop loop) {
+        this.heartbeats = heartbeats;
+        this.loop = loop;
+    }
+
+    @GET
+    @RequiresRole(Role.VIEWER)
+    public Response list() throws InterruptedException {
+        List<Heartbeats.Status> visible =
+                LoopCalls.await(loop, () -> CompletableFuture.completedFuture(heartbeats.list()))
+                        .stream()
+                        .filter(each -> isVisible(each.heartbeat()))
+                        .toList();
+        return JsonAnswer.of(json -> {
+            json.writeStartArray();
+            for (Heartbeats.Status each : visible) {
+                json.writeStartObject();
+                json.writeStringField("name", each.heartbeat().name());
+                json.writeStringField("state", each.state().name().toLowerCase(Locale.ROOT));
+                if (each.lastPingAt().isPresent()) {
+                    json.writeStringField("lastPingAt", each.lastPingAt().get().toString());
+                }
+                json.writeStringField("dueAt", each.dueAt().toString());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        });
+    }
+
+    @GET
+    @Path("{name: .+}/ping")
+    public Response get(@PathParam("name") String name) throws InterruptedException {
+        return ping(name);
+    }
+
+    @POST
+    @Path("{name: .+}/ping")
+    public Response post(@PathParam("name") String name) throws InterruptedException {
+        return ping(name);
+    }
+
+    @PUT
+    @Path("{name: .+}/ping")
+    public Response put(@PathParam("name") String name) throws InterruptedException {
+        return ping(name);
+    }
+
+    @PATCH
+    @Path("{name: .+}/ping")
+    public Response patch(@PathParam("name") String name) throws InterruptedException {
+        return ping(name);
+    }
+
+    Response ping(String name) throws InterruptedException {
+        Heartbeat heartbeat =
+                heartbeats
+                        .get(name)
+                        .filter(HeartbeatsResource::isVisible)
+                        .orElseThrow(() ->
+                                JsonAnswer.refused(
+                                        404,
+                                        "the heartbeat "
+                                                + Quoting.quote(name)
+                                                + " does not exist"));
+        LoopCalls.await(loop, () -> heartbeats.ping(heartbeat));
+        return JsonAnswer.of(json -> {
+            json.writeStartObject();
+            json.writeStringField("name", name);
+            json.writeEndObject();
+        });
+    }
+
+    private static boolean isVisible(Heartbeat heartbeat) {
+        return RequestScope.current().map(scope -> scope.contains(heartbeat.labels())).orElse(true);
+    }
+}

@@ -1,0 +1,25 @@
+package tocsin.server.api.tocsin;
+
+import tocsin.loop.EventLoop;
+
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/// Lets a request wait for work on an event loop.
+
+public final class LoopCalls {
+    private LoopCalls() {}
+
+    /// Rethrows the cause, so that a disk error or a full loop gets its usual response.
+    public static <T> T await(EventLoop loop, Supplier<CompletionStage<T>> work)
+            throws InterruptedException {
+        try {
+            return loop.ask(work).thenCompose(result -> result).get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(e);
+        }
+    }
+}

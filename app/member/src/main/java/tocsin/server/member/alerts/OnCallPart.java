@@ -1,0 +1,87 @@
+package tocsin.server.member.alerts;
+
+import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.internal.Notices;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.internal.ScheduleNotices;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.Work;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// Runs heartbeats, calendars and the notices of schedules on the pipeline's loop. They are not
+/// part of the pipeline, because a replay finds their alerts in the history.
+public record OnCallPart(
+        EventLoop loop, Heartbeats heartbeats, Calendars calendars, ScheduleNotices schedules) {
+    public static OnCallPart open(
+            PipelinePart pipeline,
+            MeshPart mesh,
+            String externalUrl,
+            OnCallConfig config,
+            Environment environment) {
+        EventLoop loop = pipeline.loop();
+        Executor fetchers = environment.executor("calendar", Work.CONFIGURATION);
+        OnCallPart part =
+                loop.ask(
+                                () -> {
+                                    Notices notices =
+                                            pipeline.pipeline()
+                                                    .unwrap(OnCallHost.class)
+                                                    .notices(externalUrl);
+                                    var heartbeats =
+                                            new Heartbeats(
+                                                    mesh.replication(),
+                                                    loop,
+                                                    pipeline.modes(),
+                                                    notices);
+                                    pipeline.pipeline().onArrival(heartbeats::arrived);
+                                    Rosters rosters =
+                                            pipeline.pipeline().unwrap(OnCallHost.class).rosters();
+                                    var calendars =
+                                            new Calendars(
+                                                    mesh.replication(),
+                                                    loop,
+                                                    pipeline.modes(),
+                                                    rosters,
+                                                    environment.outputs().calendars(),
+                                                    fetchers);
+                                    return new OnCallPart(
+                                            loop,
+                                            heartbeats,
+                                            calendars,
+                                            new ScheduleNotices(
+                                                    mesh.replication(),
+                                                    loop,
+                                                    rosters,
+                                                    calendars::problems,
+                                                    notices));
+                                })
+                        .join();
+        part.use(config);
+        return part;
+    }
+
+    public void start() {
+        loop.surely(heartbeats::start);
+        loop.surely(calendars::start);
+        loop.surely(schedules::start);
+    }
+
+    /// Call it after the pipeline has got the same configuration.
+    public void use(OnCallConfig config) {
+        CompletableFuture.runAsync(
+                        () -> {
+                            heartbeats.use(config.heartbeats());
+                            calendars.use(config.schedules());
+                            schedules.reloaded();
+                        },
+                        loop)
+                .join();
+    }
+}

@@ -1,0 +1,171 @@
+package tocsin.server.member.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Sources;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.labels.Labels;
+import tocsin.labels.Scope;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineMetrics;
+import tocsin.promql.eval.EngineOptions;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.memory.MemorySeries;
+import tocsin.rules.promql.PromqlExpressions;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+class SourcesTest {
+    private static final Instant NOW = Instant.parse("2026-03-02T09:00:00Z");
+    private static final Path OWN = Path.of("/etc/tocsin.yml");
+    private static final RuleGroupSpec GROUP =
+            new RuleGroupSpec(
+                    "/etc/sites/a.yml", "site", Optional.empty(), Optional.empty(), 0, List.of());
+    private static final Labels EU = Labels.of("cluster", "eu");
+    private static final Labels US = Labels.of("cluster", "us");
+
+    private final MemorySeries store = new MemorySeries();
+    private final Engine engine =
+            new Engine(
+                    store,
+                    EngineOptions.SERVER,
+                    Engine.Limits.SERVER,
+                    new EngineMetrics(new PrometheusRegistry()));
+
+    private void write(String metric, Labels labels, Instant at) {
+        assertThat(
+                        store.append(
+                                List.of(
+                                        new Sample(
+                                                labels.with(Labels.METRIC_NAME, metric),
+                                                at.toEpochMilli(),
+                                                1))))
+                .isEmpty();
+    }
+
+    private static String settings(String keys) {
+        return "evaluation:\n  per_source:\n    - {file: 'sites/*.yml', " + keys + "}";
+    }
+
+    private static List<Labels> known(Sources sources, String keys, Instant at) {
+        return sources.expand(List.of(GROUP), PerSource.read(OWN, settings(keys)), at).stream()
+                .map(SourceGroups::sourceOf)
+                .toList();
+    }
+
+    private List<Labels> result(RuleGroupSpec group, String expression) throws EvaluationException {
+        return new PromqlExpressions(engine)
+                .expressionsOf(group).compile(expression).evaluate(NOW.toEpochMilli()).stream()
+                        .map(Sample::labels)
+                        .toList();
+    }
+
+    private String expand(RuleGroupSpec group, String template) {
+        return new RuleTemplates(engine, "", Labels.EMPTY)
+                .templatesOf(group)
+                .expand(
+                        template,
+                        new TemplateExpander.Data("A", Labels.EMPTY, 1, null, NOW.toEpochMilli()));
+    }
+
+    @Test
+    void aSilentSourceStaysForADayAlsoAfterARestart() {
+        write("up", EU, NOW);
+        write("ALERTS", EU, NOW.plus(Duration.ofHours(23)));
+        var restarted = new Sources(store);
+        assertThat(known(restarted, "labels: [cluster]", NOW.plus(Duration.ofHours(23))))
+                .containsExactly(EU);
+        assertThat(known(restarted, "labels: [cluster]", NOW.plus(Duration.ofHours(25)))).isEmpty();
+    }
+
+    @Test
+    void expectedAndLargeSourcesComeFirstAtTheLimit() {
+        write("up", Labels.of("cluster", "a"), NOW);
+        write("up", US, NOW);
+        write("load", US, NOW);
+        assertThat(
+                        known(
+                                new Sources(store),
+                                "labels: [cluster], max_sources: 2, expect: [{cluster: eu}]",
+                                NOW))
+                .containsExactly(EU, US);
+    }
+
+    @Test
+    void aSourceHasSeveralLabelsWithAnyValues() throws EvaluationException {
+        Labels odd = EU.with("zone", "a/b,c={{ d }}");
+        write("up", odd, NOW);
+        write("up", US, NOW);
+        write("up", US.with("zone", odd.get("zone")), NOW.minus(Duration.ofDays(2)));
+        assertThat(known(new Sources(store), "labels: [cluster, zone]", NOW)).containsExactly(odd);
+        assertThat(result(SourceGroups.copy(GROUP, odd), "+up * 1")).containsExactly(Labels.EMPTY);
+    }
+
+    @Test
+    void aSourceReadsOnlyItsSeriesWithoutItsLabels() throws EvaluationException {
+        write("up", EU.with("job", "db"), NOW);
+        write("up", US.with("job", "web"), NOW);
+        RuleGroupSpec us = SourceGroups.copy(GROUP, US);
+        assertThat(result(us, "up / sum by (job) (up)")).containsExactly(Labels.of("job", "web"));
+        assertThat(result(us, "absent(up{job='db'})")).containsExactly(Labels.of("job", "db"));
+        assertThat(result(us, "up{cluster='us'}")).isEmpty();
+        assertThat(result(us, "up{cluster=''}")).hasSize(1);
+        assertThat(
+                        expand(
+                                us,
+                                "{{ $externalLabels.cluster }} {{ query `sum(up)` | first | value"
+                                        + " }}"))
+                .isEqualTo("us 1");
+    }
+
+    @Test
+    void aTenantSeesItsLabelOnlyWhereItNamesIt() throws EvaluationException {
+        write("up", Labels.of("tenant", "shop", "job", "web"), NOW);
+        RuleGroupSpec team = GROUP.confinedTo(Scope.of("tenant", "shop"));
+        RuleGroupSpec tenant = team.inFile("api://shop/web");
+        assertThat(result(tenant, "up / sum by (job) (up)")).hasSize(1);
+        assertThat(result(team, "up / sum by (job) (up)")).isEmpty();
+        assertThat(result(tenant, "sum by (tenant) (up)"))
+                .containsExactly(Labels.of("tenant", "shop"));
+        assertThat(expand(tenant, "{{ $labels.tenant }} {{ query `up` | first | label `tenant` }}"))
+                .isEqualTo("shop shop");
+    }
+
+    @Test
+    void badSettingsAreReportedWithTheirLine() {
+        var problems = new Problems();
+        var _ =
+                TocsinFile.read(
+                        OWN, settings("labels: [le], expect: [{}], max_sources: 0"), problems);
+        assertThat(problems.report())
+                .contains("tocsin.yml:3", "cannot be the label", "needs a value", "max_sources");
+    }
+
+    @Test
+    void shadowModeSelectsTheCopiesOfAGroupByItsOwnFile() {
+        String yaml =
+                "shadow_rules: {servers: [{urls: ['http://p']}], groups: [{file: '/etc/sites/*'}],"
+                        + " live: [{file: '*eu*'}]}";
+        assertThat(
+                        TocsinFile.read(OWN, yaml, new Problems())
+                                .shadowRules()
+                                .orElseThrow()
+                                .isShadow(SourceGroups.copy(GROUP, EU)))
+                .isTrue();
+    }
+}

@@ -1,0 +1,150 @@
+package tocsin.server.replay;
+
+import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Sources;
+import tocsin.labels.Labels;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.replay.internal.RemoteSource;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// The groups that a server would have run at each time of a replay. Those of
+/// `evaluation.per_source` come and go with their sources.
+final class GroupTimeline {
+    /// A source stays for a day, so none can come and go unnoticed within a stride.
+    private static final Duration STRIDE = Duration.ofHours(1);
+
+    /// The longest time that a server takes to find a source.
+    private static final Duration STEP = Duration.ofMinutes(1);
+
+    private final ReplayRun.Change change;
+    private final NavigableMap<Instant, List<RuleGroupSpec>> groupsFrom = new TreeMap<>();
+
+    /// Each group once, so that the lists share their copies.
+    private final Map<RuleGroupSpec, RuleGroupSpec> all = new LinkedHashMap<>();
+
+    private final TreeSet<Labels> overLimit = new TreeSet<>();
+
+    private GroupTimeline(ReplayRun.Change change) {
+        this.change = change;
+    }
+
+    /// Looks for the sources from a time to the end of the replay.
+    ///
+    /// @throws IllegalArgumentException if a group with sources reads a remote storage
+    static GroupTimeline of(
+            ReplayRun.Input input,
+            ReplayRun.Change change,
+            Instant start,
+            ReplayRun.Progress progress)
+            throws InterruptedException {
+        var timeline = new GroupTimeline(change);
+        List<RuleGroupSpec> selected = timeline.selected();
+        if (selected.isEmpty()) {
+            timeline.add(start, change.groups());
+            return timeline;
+        }
+        for (RuleGroupSpec group : selected) {
+            if (input.samples().apply(group) instanceof RemoteSource) {
+                throw new IllegalArgumentException(
+                        "evaluation.per_source: the group \"%s\" of %s reads a remote storage, in which sources cannot be kept apart"
+                                .formatted(group.name(), group.file()));
+            }
+        }
+        timeline.search(
+                new Sources(input.samples().apply(selected.getFirst())),
+                start,
+                input.to(),
+                progress);
+        return timeline;
+    }
+
+    private List<RuleGroupSpec> selected() {
+        return change.groups().stream()
+                .filter(group -> PerSource.of(change.perSource(), group).isPresent())
+                .toList();
+    }
+
+    private void search(Sources first, Instant start, Instant end, ReplayRun.Progress progress)
+            throws InterruptedException {
+        Sources sources = first;
+        add(start, expand(sources, start));
+        for (Instant at = start; at.isBefore(end); ) {
+            progress.at(0);
+            Instant next = Collections.min(List.of(at.plus(STRIDE), end));
+            Sources ahead = sources.copy();
+            if (expand(ahead, next).equals(at(at))) {
+                sources = ahead;
+                at = next;
+            }
+            while (at.isBefore(next)) {
+                progress.at(0);
+                at = Collections.min(List.of(at.plus(STEP), next));
+                List<RuleGroupSpec> groups = expand(sources, at);
+                if (!groups.equals(at(at))) {
+                    add(at, groups);
+                }
+            }
+        }
+    }
+
+    private List<RuleGroupSpec> expand(Sources sources, Instant at) {
+        List<RuleGroupSpec> groups = sources.expand(change.groups(), change.perSource(), at);
+        overLimit.addAll(sources.overLimit());
+        return groups;
+    }
+
+    private void add(Instant from, List<RuleGroupSpec> groups) {
+        groupsFrom.put(
+                from,
+                groups.stream().map(group -> all.computeIfAbsent(group, _ -> group)).toList());
+    }
+
+    /// The groups that run at any time.
+    List<RuleGroupSpec> all() {
+        return List.copyOf(all.keySet());
+    }
+
+    List<RuleGroupSpec> at(Instant time) {
+        return Objects.requireNonNull(groupsFrom.floorEntry(time)).getValue();
+    }
+
+    Optional<Instant> changeAfter(Instant time) {
+        return Optional.ofNullable(groupsFrom.higherKey(time));
+    }
+
+    List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        var copied = new TreeSet<String>();
+        all.keySet().forEach(group -> copied.add(SourceGroups.writtenFile(group.file())));
+        selected().stream()
+                .map(RuleGroupSpec::file)
+                .distinct()
+                .filter(file -> !copied.contains(file))
+                .forEach(file ->
+                        warnings.add(
+                                "Missing data: the rules of "
+                                        + file
+                                        + " were not evaluated, because no series has the labels of"
+                                        + " evaluation.per_source"));
+        if (!overLimit.isEmpty()) {
+            warnings.add(
+                    "Rules were not evaluated for %s, such as %s, because max_sources was reached"
+                            .formatted(
+                                    Verdict.count(overLimit.size(), "source"), overLimit.first()));
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,61 @@
+package tocsin.server.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.cli.Cli;
+import tocsin.server.cli.command.Streams;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+final class OnCallCommandsTest {
+    @AutoClose private final ExampleMember member = new ExampleMember();
+    @TempDir private Path folder;
+
+    private String run(String line) {
+        var out = new ByteArrayOutputStream();
+        var print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        String[] arguments =
+                Stream.concat(
+                                Stream.of(line.split(" ")),
+                                Stream.of(
+                                        "--alertmanager.url=" + member.address(),
+                                        "--http.config.file=" + folder.resolve("http.yml")))
+                        .toArray(String[]::new);
+        Cli.runIsolated(new Streams(InputStream.nullInputStream(), print, print), arguments);
+        return out.toString(StandardCharsets.UTF_8).replaceAll(" +", " ").strip();
+    }
+
+    @Test
+    void anOverrideChangesWhoIsOnCallUntilItIsEnded() throws Exception {
+        member.start(folder);
+        Files.writeString(
+                folder.resolve("http.yml"), "authorization: {credentials: editor-0123456789}");
+        String show = "on-call --at=2090-01-03T00:00:00+01:00";
+        String before = run(show);
+        assertThat(before).containsPattern("database (ana|ben) 2090-01-09T09:00:00Z (ana|ben)");
+        String id =
+                run(
+                        "on-call override database --add=ana --start=2090-01-01T00:00:00Z"
+                                + " --end=2090-02-01T00:00:00Z -c Trip");
+        assertThat(run("on-call overrides database"))
+                .contains(id + " ana 2090-01-01T00:00:00Z 2090-02-01T00:00:00Z editor Trip");
+        assertThat(run("on-call shifts database --since=2090-01-01T00:00:00Z"))
+                .contains("override", "rotation");
+        assertThat(run("on-call end-override database " + id)).isEmpty();
+        assertThat(run(show)).isEqualTo(before);
+        assertThat(run("on-call end-override database " + id))
+                .startsWith("tocsin: error:")
+                .contains("404");
+        assertThat(run("on-call heartbeats")).contains("backup waiting");
+    }
+}

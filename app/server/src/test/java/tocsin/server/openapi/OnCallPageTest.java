@@ -1,0 +1,63 @@
+package tocsin.server.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+final class OnCallPageTest {
+    private static final String FORM = "schedule=beta/b-routes/db&";
+
+    @Test
+    void aPersonHandsOverTonightAndNoOtherTeamSeesIt(@TempDir Path folder) throws Exception {
+        try (var member = new TwoTeams(folder)) {
+            Files.writeString(
+                    folder.resolve("b-routes.yml"),
+                    """
+                    on_call:
+                      people: {ana: {aliases: [b], notify: [{receiver: hook}]}, ben: {notify: [{receiver: hook}]}}
+                      schedules:
+                        db:
+                          fallback: hook
+                          rotations:
+                            - {people: [ben], start: '2020-01-01T00:00', length: 1w}
+                            - {people: [ana], start: '2020-01-01T00:00', length: 1w, level: 1}
+                    """,
+                    StandardOpenOption.APPEND);
+            TwoTeams.succeeded(member.user("root").send("POST", "/-/reload"));
+            var ana = member.user("b");
+            assertThat(ana.get("/")).contains("on-call\"");
+            String page = ana.get("/on-call");
+            assertThat(page)
+                    .contains("<b>ana</b>", "Cover for me tonight", "name=\"add\" value=\"ben\"");
+            String tap =
+                    FORM
+                            + "add=ben&remove=ana&startsAt=%s&endsAt=%s"
+                                    .formatted(value(page, "startsAt"), value(page, "endsAt"));
+
+            var other = member.user("a");
+            assertThat(other.get("/on-call")).contains("No schedules").doesNotContain("b-routes");
+            assertThat(other.submit("/on-call", tap).statusCode()).isEqualTo(404);
+            assertThat(ana.submit("/on-call", FORM + "add=%3Ccy%3E&endsAt=2100-01-01T00:00").body())
+                    .contains("unknown person", "value=\"&lt;cy&gt;\"");
+            assertThat(ana.submit("/on-call", FORM + "add=ben&endsAt=soon").statusCode())
+                    .isEqualTo(422);
+
+            assertThat(ana.submit("/on-call", tap).statusCode()).isEqualTo(303);
+            page = ana.get("/on-call");
+            assertThat(page)
+                    .contains("ben replaces ana", "(by b)", "Cover for ben tonight")
+                    .doesNotContain("Cover for me");
+            ana.submit("/on-call", FORM + "delete=" + value(page, "delete"));
+            assertThat(ana.get("/on-call")).contains("Cover for me").doesNotContain("replaces ana");
+        }
+    }
+
+    private static String value(String page, String field) {
+        return page.replaceFirst("(?s).*?name=\"" + field + "\" value=\"([^\"]*).*", "$1");
+    }
+}

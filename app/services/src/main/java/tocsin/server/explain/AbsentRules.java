@@ -1,0 +1,207 @@
+package tocsin.server.explain;
+
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import tocsin.history.Event;
+import tocsin.history.EventQuery;
+import tocsin.history.EventStore;
+import tocsin.history.internal.Rejection;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
+import tocsin.reason.Reason;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Explains a rule that is not loaded: a team's file with it was rejected, an upload of it was
+/// refused, or a change removed it.
+///
+/// @param at later changes are ignored
+record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore history, Instant at) {
+    private static final int MAX_READ = 5_000;
+
+    /// @param labels the rule's name, its file and its team
+    private record Absence(Labels labels, Cause cause) {}
+
+    /// The alerting rules with a matching name that were in force or were meant to be.
+    Stream<RuleReport> rules(List<Matcher> matchers) {
+        List<Matcher> onName =
+                matchers.stream().filter(each -> each.name().equals(Labels.ALERT_NAME)).toList();
+        if (onName.isEmpty()) {
+            return Stream.empty();
+        }
+        Set<Labels> seen = new HashSet<>();
+        Stream<RuleReport> absent =
+                absences(Labels.ALERT_NAME, onName)
+                        .filter(each -> mayMatch(matchers, each.labels()))
+                        .filter(each ->
+                                seen.add(each.labels().without(Set.of(RuleChangeRecorder.FILE))))
+                        .filter(each -> !isLoaded(each.labels()))
+                        .map(each ->
+                                report(
+                                        each.labels().get(Labels.ALERT_NAME),
+                                        each.labels().get(RuleChangeRecorder.FILE),
+                                        each.cause()));
+        return Stream.of(absent, recordedInstead(onName), withoutSource(matchers))
+                .flatMap(reports -> reports);
+    }
+
+    /// The matching rules of `per_source` that run for no matching source.
+    private Stream<RuleReport> withoutSource(List<Matcher> matchers) {
+        Cause cause =
+                source.sourcesOverLimit().stream()
+                        .filter(each -> LiveData.mayMatch(matchers, each))
+                        .findFirst()
+                        .map(each ->
+                                new Cause(
+                                        Reason.NOT_EVALUATED,
+                                        "the source "
+                                                + each
+                                                + " is beyond the max_sources of"
+                                                + " evaluation.per_source"))
+                        .orElse(
+                                new Cause(
+                                        Reason.NOT_EVALUATED,
+                                        "the rule runs for each source of evaluation.per_source,"
+                                            + " and no such source has sent a sample within a day"
+                                            + " or is listed in expect"));
+        return source.perSource().stream()
+                .filter(written -> !hasCopy(written, matchers))
+                .flatMap(written ->
+                        written.rules().stream()
+                                .filter(rule ->
+                                        rule instanceof RuleSpec.Alerting
+                                                && LiveData.mayMatch(
+                                                        matchers, RuleDiagnosis.staticLabels(rule)))
+                                .map(rule -> report(rule.name(), written.file(), cause)));
+    }
+
+    private boolean hasCopy(RuleGroupSpec written, List<Matcher> matchers) {
+        return groups.stream()
+                .map(RuleGroupView::spec)
+                .anyMatch(copy ->
+                        SourceGroups.writtenFile(copy.file()).equals(written.file())
+                                && LiveData.mayMatch(matchers, SourceGroups.sourceOf(copy)));
+    }
+
+    private static boolean mayMatch(List<Matcher> matchers, Labels labels) {
+        return LiveData.mayMatch(
+                matchers,
+                labels.without(Set.of(RuleChangeRecorder.FILE, RuleChangeRecorder.MARK.name(0))));
+    }
+
+    /// Another team's rule of the same name does not replace it.
+    private boolean isLoaded(Labels rule) {
+        return groups.stream()
+                .map(RuleGroupView::spec)
+                .filter(group -> group.scope().map(team -> team.contains(rule)).orElse(true))
+                .flatMap(group -> group.rules().stream())
+                .map(RuleName::of)
+                .anyMatch(new RuleName(rule.get(Labels.ALERT_NAME), true)::equals);
+    }
+
+    private Stream<RuleReport> recordedInstead(List<Matcher> onName) {
+        String name = Expressions.required(onName, Labels.ALERT_NAME).orElse("");
+        var cause =
+                new Cause(
+                        Reason.RULE_MISTAKE, name + " is a recording rule, which raises no alerts");
+        return groups.stream()
+                .map(RuleGroupView::spec)
+                .filter(group ->
+                        group.rules().stream()
+                                .anyMatch(rule ->
+                                        rule instanceof RuleSpec.Recording
+                                                && rule.name().equals(name)))
+                .limit(1)
+                .filter(_ -> !isLoaded(Labels.of(Labels.ALERT_NAME, name)))
+                .map(group -> report(name, group.file(), cause));
+    }
+
+    private static RuleReport report(String name, String file, Cause cause) {
+        return new RuleReport(
+                name,
+                "",
+                file,
+                "",
+                "",
+                RuleReport.State.FAILED,
+                cause.reason(),
+                "Not evaluated: " + cause.text(),
+                List.of());
+    }
+
+    /// Why a recording rule that a group could read is not in force, if one was or was meant to be.
+    Optional<Cause> recordingRule(String metric, RuleGroupSpec reader) {
+        var rule = new RuleName(metric, false);
+        boolean loaded =
+                groups.stream()
+                        .map(RuleGroupView::spec)
+                        .filter(group -> group.scope().isEmpty() || group.isWithin(reader.scope()))
+                        .flatMap(group -> group.rules().stream())
+                        .anyMatch(each -> RuleName.of(each).equals(rule));
+        return loaded
+                ? Optional.empty()
+                : absences(Labels.METRIC_NAME, List.of(Matcher.equal(Labels.METRIC_NAME, metric)))
+                        .filter(each -> isReadable(each.labels(), reader.scope()))
+                        .map(Absence::cause)
+                        .findFirst();
+    }
+
+    private static boolean isReadable(Labels rule, Optional<Scope> reader) {
+        return reader.map(team -> !rule.has(team.label()) || team.contains(rule)).orElse(true);
+    }
+
+    /// Standing rejections first, and then the history, newest first.
+    private Stream<Absence> absences(String nameLabel, List<Matcher> onName) {
+        return Stream.concat(rejected(), recorded(nameLabel, onName))
+                .filter(each -> each.labels().has(nameLabel) && Matcher.all(onName, each.labels()));
+    }
+
+    private Stream<Absence> rejected() {
+        return source.rejectedRules().stream()
+                .filter(file -> !file.since().isAfter(at))
+                .flatMap(file ->
+                        RuleName.in(file.text())
+                                .map(rule ->
+                                        new Absence(
+                                                RuleChangeRecorder.labels(
+                                                        rule, file.scope(), file.name()),
+                                                new Cause(
+                                                        Reason.RELOAD_FAILED,
+                                                        "the rule %s is not loaded, because %s"
+                                                                .formatted(
+                                                                        rule.name(),
+                                                                        file.clause())))));
+    }
+
+    private Stream<Absence> recorded(String nameLabel, List<Matcher> onName) {
+        Labels mark = RuleChangeRecorder.MARK;
+        EventQuery all =
+                EventQuery.ALL
+                        .kinds(Event.Kind.REFUSED::equals)
+                        .label(mark.name(0), mark.value(0))
+                        .before(at.plusNanos(1));
+        return history.newest(
+                        Expressions.required(onName, nameLabel)
+                                .map(name -> all.label(nameLabel, name))
+                                .orElse(all))
+                .limit(MAX_READ)
+                .flatMap(each -> Rejection.of(each.event()).stream())
+                .filter(each -> !each.isOfAlerts() && !each.isOfSamples())
+                .map(each ->
+                        new Absence(
+                                each.labels(),
+                                new Cause(
+                                        each.reason(),
+                                        "at " + time(each.at()) + " " + each.message())));
+    }
+}

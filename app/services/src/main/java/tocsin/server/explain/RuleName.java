@@ -1,0 +1,33 @@
+package tocsin.server.explain;
+
+import tocsin.labels.Labels;
+import tocsin.rules.RuleSpec;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The name of an alerting or recording rule.
+public record RuleName(String name, boolean isAlert) {
+    private static final Pattern RULE =
+            Pattern.compile(
+                    "(?m)(?:^[ \\t-]*|[{,][ \\t]*)[\"']?(alert|record)[\"']?[ \\t]*:"
+                            + "[ \\t]+[\"']?([^\"',}#\\r\\n]{1,256})");
+
+    static RuleName of(RuleSpec rule) {
+        return new RuleName(rule.name(), rule instanceof RuleSpec.Alerting);
+    }
+
+    /// Finds the names of rules, even in a text that is no valid YAML.
+    public static Stream<RuleName> in(String text) {
+        return RULE.matcher(text)
+                .results()
+                .map(found -> new RuleName(found.group(2).strip(), found.group(1).equals("alert")))
+                .filter(rule -> !rule.name().isEmpty())
+                .distinct();
+    }
+
+    /// The label that has the name in the rule's results.
+    String label() {
+        return isAlert ? Labels.ALERT_NAME : Labels.METRIC_NAME;
+    }
+}
