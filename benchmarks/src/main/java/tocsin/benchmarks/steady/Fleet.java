@@ -2,6 +2,7 @@ package tocsin.benchmarks.steady;
 
 import tocsin.jepsen.process.WriteRequest;
 
+import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,7 +41,9 @@ final class Fleet {
     }
 
     /// Adds one scrape of a host.
-    void scrape(int host, long timestamp, WriteRequest into) {
+    ///
+    /// @param more names and values of further labels, which sort after `job`
+    void scrape(int host, long timestamp, WriteRequest into, String... more) {
         for (int i = 0; i < SERIES_PER_HOST; i++) {
             int metric = i / DEVICES;
             String name =
@@ -55,17 +58,19 @@ final class Fleet {
                         case 1 -> timestamp / 100 + random.nextInt(100);
                         default -> 1_000_000 + random.nextInt(1_000);
                     };
-            into.add(
-                    timestamp,
-                    (double) value,
-                    "__name__",
-                    name,
-                    "device",
-                    "dev" + i % DEVICES,
-                    "instance",
-                    "host-" + host,
-                    "job",
-                    "node");
+            String[] labels = {
+                "__name__",
+                name,
+                "device",
+                "dev" + i % DEVICES,
+                "instance",
+                "host-" + host,
+                "job",
+                "node"
+            };
+            String[] all = Arrays.copyOf(labels, labels.length + more.length);
+            System.arraycopy(more, 0, all, labels.length, more.length);
+            into.add(timestamp, (double) value, all);
         }
     }
 }

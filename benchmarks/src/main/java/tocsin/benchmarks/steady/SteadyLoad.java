@@ -10,7 +10,8 @@ import java.util.List;
 /// Sends the same samples to several stacks, and prints the CPU time and memory of each.
 ///
 /// Without arguments, it prints the rules. Otherwise they are: series, warm-up seconds, measured
-/// seconds, and each [Stack].
+/// seconds, and each [Stack]. With `series/sites`, the hosts are spread over that many values of
+/// the label `site`, and all have the same `zone`.
 public final class SteadyLoad {
     private static final long INTERVAL_MILLIS = 15_000;
 
@@ -22,10 +23,12 @@ public final class SteadyLoad {
 
     private final Fleet fleet = new Fleet();
     private final int hosts;
+    private final int sites;
     private final List<Stack> stacks;
     private long roundStart = System.currentTimeMillis() - HISTORY_MILLIS;
 
-    private SteadyLoad(int hosts, List<Stack> stacks) {
+    private SteadyLoad(int hosts, int sites, List<Stack> stacks) {
+        this.sites = sites;
         this.hosts = hosts;
         this.stacks = stacks;
     }
@@ -36,9 +39,11 @@ public final class SteadyLoad {
             System.out.print(Fleet.rules());
             return;
         }
+        String[] size = arguments[0].split("/", -1);
         var load =
                 new SteadyLoad(
-                        Integer.parseInt(arguments[0]) / Fleet.SERIES_PER_HOST,
+                        Integer.parseInt(size[0]) / Fleet.SERIES_PER_HOST,
+                        size.length > 1 ? Integer.parseInt(size[1]) : 0,
                         Arrays.stream(arguments).skip(3).map(Stack::parse).toList());
         while (load.roundStart + INTERVAL_MILLIS < System.currentTimeMillis()) {
             load.round();
@@ -60,7 +65,18 @@ public final class SteadyLoad {
             Waiting.pause(Duration.ofMillis(Math.max(0, due - System.currentTimeMillis())));
             var request = new WriteRequest();
             for (int host = first; host < Math.min(hosts, first + HOSTS_PER_REQUEST); host++) {
-                fleet.scrape(host, due, request);
+                if (sites == 0) {
+                    fleet.scrape(host, due, request);
+                } else {
+                    fleet.scrape(
+                            host,
+                            due,
+                            request,
+                            "site",
+                            "site-" + host * sites / hosts,
+                            "zone",
+                            "all");
+                }
             }
             byte[] body = request.body();
             stacks.forEach(stack -> stack.write(body));

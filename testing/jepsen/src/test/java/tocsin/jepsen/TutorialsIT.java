@@ -42,6 +42,12 @@ final class TutorialsIT {
         follow("first-rule.md");
     }
 
+    @Test
+    @Tag("long")
+    void aHandoffPagesTheNextPerson() throws Exception {
+        follow("on-call.md");
+    }
+
     private void follow(String page) throws IOException, InterruptedException {
         var script =
                 new StringBuilder("trap 'kill -9 $(jobs -p) 2>/dev/null || true; wait' EXIT\n");

@@ -9,6 +9,7 @@ import tocsin.history.MemoryHistory;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.oncall.internal.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.AlertSink;
@@ -21,6 +22,7 @@ import tocsin.server.member.environment.Work;
 import tocsin.server.shadow.AlertmanagerClient;
 import tocsin.testkit.Skewed;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -219,6 +221,13 @@ final class SimEnvironment implements Environment, Outputs {
     @Override
     public AlertSink alertmanagers() {
         return cluster.setup.alertmanagers;
+    }
+
+    @Override
+    public Calendars.Loader calendars() {
+        return (_, _, _, _) -> {
+            throw new IOException("a simulation has no calendars");
+        };
     }
 
     @Override

@@ -3,9 +3,11 @@ package tocsin.simulation;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
+import tocsin.oncall.internal.OnCallConfig;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.eval.Engine;
@@ -94,7 +96,14 @@ final class SimSetup {
             throw new IllegalArgumentException(problems.report());
         }
         return new Configuration(
-                Configuration.hash(routes), routing.get(), tocsin, groups, "", List.of());
+                Configuration.hash(routes),
+                routing.get(),
+                tocsin,
+                groups,
+                "",
+                List.of(),
+                PerSource.read(Path.of("tocsin.yml"), own),
+                OnCallConfig.NONE);
     }
 
     /// The same for a member that notifies nobody itself.

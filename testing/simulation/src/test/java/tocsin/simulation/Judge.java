@@ -41,7 +41,9 @@ final class Judge {
         EARLY_RESOLUTION,
         LATE_RESOLUTION,
         /// Recorded series or `ALERTS` differ from the oracle's.
-        WRONG_RECORD
+        WRONG_RECORD,
+        /// A rewind ran although nothing had failed.
+        NEEDLESS_REWIND
     }
 
     /// One thing that was wrong.
@@ -243,6 +245,10 @@ final class Judge {
 
     private void check(Page page) {
         Labels alert = page.first().labels();
+        if (alert.get(Labels.ALERT_NAME).equals("TocsinMemberCutOff")) {
+            checkCutOff(page);
+            return;
+        }
         Duration delay = delayOf(page.receiver());
         List<Incident> ofAlert =
                 incidents.stream().filter(each -> each.labels().equals(alert)).toList();
@@ -278,6 +284,16 @@ final class Judge {
                     page,
                     dueBy(quiet, delay),
                     ofAlert);
+        }
+    }
+
+    /// A member says that it is cut off only while it is, and takes that back afterwards.
+    private void checkCutOff(Page page) {
+        if (!isPartitioned(page.opened(), delayOf(page.receiver()))) {
+            report(Kind.FALSE_PAGE, "%s without a partition", page);
+        }
+        if (page.closed().isAfter(deadline(page.opened(), delayOf(page.receiver())))) {
+            report(Kind.LATE_RESOLUTION, "%s after the heal", page);
         }
     }
 

@@ -9,6 +9,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.rules.OldTimestamps;
 import tocsin.rules.Oracle;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.Workload;
@@ -47,6 +48,9 @@ final class MemberScenario {
 
     private static final Duration AFTERWARDS = Duration.ofSeconds(40);
 
+    private static final Duration TOLERANCE = Duration.ofMinutes(5);
+    private static final String SETTINGS = "{scopes: {label: tenant}}";
+
     static final String INHIBITING = "A00";
     static final String INHIBITED = "A10";
 
@@ -66,23 +70,11 @@ final class MemberScenario {
             """
                     .formatted(INHIBITING, INHIBITED);
 
-    /// Whether alerts are held while their input may be lagging.
-    enum Holds {
-        ON(Duration.ofMinutes(5), "{}"),
-        OFF(Duration.ZERO, "{late_data_tolerance: 0s}");
-
-        private final Duration tolerance;
-        private final String settings;
-
-        Holds(Duration tolerance, String evaluation) {
-            this.tolerance = tolerance;
-            settings = "{scopes: {label: tenant}, evaluation: " + evaluation + "}";
-        }
-    }
-
     /// What goes wrong in a run.
     enum Faults {
         NONE,
+        /// No fault either: the timestamps of one site are always minutes old.
+        OLD_TIMESTAMPS,
         /// Each sender stalls twice, and then sends its backlog.
         LAG,
         /// One member at a time is killed and restarted, or reloads.
@@ -131,49 +123,50 @@ final class MemberScenario {
         cluster.setup.notifiers = this::notifiers;
     }
 
-    static Verdict run(long seed, Faults faults, Holds holds) {
+    static Verdict run(long seed, Faults faults) {
         var scenario = new MemberScenario(seed);
         try (var _ = scenario.cluster) {
-            return scenario.run(faults, holds);
+            return scenario.run(faults);
         }
     }
 
-    private Verdict run(Faults faults, Holds holds) {
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, holds.settings, "groups: []");
+    private Verdict run(Faults faults) {
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, "groups: []");
         cluster.startAll();
-        for (List<Workload.Scrape> site : workload.scrapes()) {
-            var sender = new SimSender(cluster, random.split());
-            for (Workload.Scrape scrape : site) {
-                // As from Prometheus, the rest of a scrape follows five seconds later.
-                sender.send(scrape.at(), scrape.samples().subList(0, 2));
-                sender.send(scrape.at().plusSeconds(5), scrape.samples().subList(2, 5));
-            }
-            senders.add(sender);
-        }
+        NavigableMap<Instant, List<Sample>> visible =
+                faults == Faults.OLD_TIMESTAMPS ? sendOldTimestamps() : sendScrapes();
         plan(faults);
         team.plan();
         cluster.time.advance(BOOT.plus(WARM_UP));
 
         Instant loaded = cluster.time.now();
-        cluster.setup.configuration =
-                SimSetup.configuration(ROUTES, holds.settings, workload.rules());
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, workload.rules());
         cluster.live().values().forEach(SimMember::reload);
         cluster.time.advance(Duration.between(loaded, end.plus(AFTERWARDS)));
 
+        visible.get(Instant.MIN).addAll(team.samples());
         var oracle =
                 new Oracle(
                         Stream.concat(
                                         cluster.setup.configuration.rules().stream(),
                                         team.groups().stream())
                                 .toList(),
-                        Stream.concat(workload.samples().stream(), team.samples().stream())
-                                .toList(),
+                        visible,
                         loaded,
                         end.plus(CALM));
         List<Judge.Violation> violations =
                 new ArrayList<>(
-                        new Judge(oracle.incidents, disturbances, received, holds.tolerance, end)
+                        new Judge(oracle.incidents, disturbances, received, TOLERANCE, end)
                                 .violations());
+        if (faults == Faults.NONE || faults == Faults.OLD_TIMESTAMPS) {
+            cluster.live().values().stream()
+                    .filter(member -> member.counter("tocsin_rule_rewinds") > 0)
+                    .findFirst()
+                    .ifPresent(_ ->
+                            violations.add(
+                                    new Judge.Violation(
+                                            Judge.Kind.NEEDLESS_REWIND, "nothing has failed")));
+        }
         cluster.live()
                 .forEach((name, member) ->
                         oracle.differences(results(member), end).stream()
@@ -185,6 +178,26 @@ final class MemberScenario {
                                                         name + ": " + line))));
         return new Verdict(
                 violations, received, workload + lines(disturbances) + lines(oracle.incidents));
+    }
+
+    /// Returns the samples for the reference, by the earliest evaluation time that sees them.
+    private NavigableMap<Instant, List<Sample>> sendScrapes() {
+        for (List<Workload.Scrape> site : workload.scrapes()) {
+            var sender = new SimSender(cluster, random.split());
+            for (Workload.Scrape scrape : site) {
+                // As from Prometheus, the rest of a scrape follows five seconds later.
+                sender.send(scrape.at(), scrape.samples().subList(0, 2));
+                sender.send(scrape.at().plusSeconds(5), scrape.samples().subList(2, 5));
+            }
+            senders.add(sender);
+        }
+        return new TreeMap<>(Map.of(Instant.MIN, new ArrayList<>(workload.samples())));
+    }
+
+    private NavigableMap<Instant, List<Sample>> sendOldTimestamps() {
+        var old = new OldTimestamps(workload, random.split(), start);
+        old.requests.forEach(new SimSender(cluster, random.split())::send);
+        return old.visible;
     }
 
     static String lines(List<?> items) {
@@ -221,7 +234,7 @@ final class MemberScenario {
 
     private void plan(Faults faults) {
         switch (faults) {
-            case NONE -> {}
+            case NONE, OLD_TIMESTAMPS -> {}
             case LAG -> lag();
             case CRASHES -> crashes();
             case CRASHES_AND_LAG -> {
@@ -243,11 +256,12 @@ final class MemberScenario {
         }
     }
 
+    /// A stall of up to two intervals of a series is jitter, so these are longer.
     private void lag() {
         for (SimSender sender : senders) {
             for (int minute : List.of(3, 13)) {
                 Instant from = within(60 * minute, 60 * minute + 300);
-                Instant to = from.plusSeconds(random.nextInt(20, 240));
+                Instant to = from.plusSeconds(random.nextInt(65, 240));
                 sender.stall(from, to);
                 disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
             }

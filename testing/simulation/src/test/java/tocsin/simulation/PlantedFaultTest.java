@@ -7,12 +7,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.simulation.MemberScenario.Faults;
-import tocsin.simulation.MemberScenario.Holds;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
-/// Shows that [MemberScenario] can fail. Each case empties one method of the product, and runs the
+/// Shows that [MemberScenario] can fail. Each case empties one method of the product, and runs a
 /// seed that [MemberScenarioTest] shows to pass with the method intact.
 @Tag("long")
 final class PlantedFaultTest {
@@ -21,33 +20,31 @@ final class PlantedFaultTest {
             delimiter = '|',
             textBlock =
                     """
-                    store       | storage.local.Replay#sample                  | CRASHES | WRONG_RECORD
-                    replication | storage.replication.PeerStream#apply         | NONE    | WRONG_RECORD
-                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES | FALSE_PAGE
-                    alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG     | MISSED_PAGE
-                    pipeline    | inhibit.Inhibitor#observe                    | NONE    | INHIBITED_PAGE
-                    mesh        | mesh.MapReplica#receive                      | NONE    | DUPLICATE
+                    store       | storage.local.Replay#sample                  | CRASHES | 0 | WRONG_RECORD
+                    replication | storage.replication.PeerStream#apply         | NONE    | 0 | WRONG_RECORD
+                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES | 0 | FALSE_PAGE
+                    alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG     | 5 | MISSED_PAGE
+                    pipeline    | inhibit.Inhibitor#observe                    | NONE    | 0 | INHIBITED_PAGE
+                    mesh        | mesh.MapReplica#receive                      | NONE    | 0 | DUPLICATE
                     """)
-    void theScenarioFindsAFaultIn(String part, String method, Faults faults, String kind)
+    void theScenarioFindsAFaultIn(String part, String method, Faults faults, long seed, String kind)
             throws ReflectiveOperationException {
         var loader = new EmptiedMethodLoader("tocsin." + method);
 
         @SuppressWarnings("unchecked")
         var run =
-                (Function<String, List<String>>)
+                (BiFunction<String, Long, List<String>>)
                         loader.loadClass(Violations.class.getName()).getConstructor().newInstance();
 
-        assertThat(run.apply(faults.name())).as(part).contains(kind);
+        assertThat(run.apply(faults.name(), seed)).as(part).contains(kind);
     }
 
     /// Runs a seed with the classes of its own loader, so it takes and returns only the JDK's
     /// types.
-    public static final class Violations implements Function<String, List<String>> {
+    public static final class Violations implements BiFunction<String, Long, List<String>> {
         @Override
-        public List<String> apply(String faults) {
-            return MemberScenario.run(MemberScenarioTest.SEED, Faults.valueOf(faults), Holds.ON)
-                    .kinds()
-                    .stream()
+        public List<String> apply(String faults, Long seed) {
+            return MemberScenario.run(seed, Faults.valueOf(faults)).kinds().stream()
                     .map(Enum::name)
                     .toList();
         }

@@ -43,6 +43,7 @@ final class IncidentChecker {
         final List<Duration> delaysBeyondSettle = new ArrayList<>();
         final List<Duration> calmResolutionDelays = new ArrayList<>();
         long merged;
+        long overtaken;
         long inhibited;
         long withdrawn;
         long repeated;
@@ -84,6 +85,8 @@ final class IncidentChecker {
         if (pages.isEmpty()) {
             if (firing().anyMatch(page -> continuedBy(page).contains(incident))) {
                 tally.merged++;
+            } else if (isOvertaken(incident, deadline)) {
+                tally.overtaken++;
             } else if (!deadline.isAfter(evidence.end())) {
                 find("missed", incident);
             }
@@ -106,6 +109,15 @@ final class IncidentChecker {
         for (Notification repeat : pages.subList(1, pages.size())) {
             checkRepeat(first, repeat);
         }
+    }
+
+    /// Whether an incident lay in a backlog, and a later one paged before the rewind was due.
+    private boolean isOvertaken(Incident incident, Instant deadline) {
+        return disturbances.lackedSamples(incident.start())
+                && firing().anyMatch(page ->
+                        !incident.endsAfter(page.startsAt())
+                                && page.at().isBefore(deadline)
+                                && incidentOf(page).isPresent());
     }
 
     /// The current evaluation may see a backlog before the rewind does. The resolved notification
@@ -131,6 +143,12 @@ final class IncidentChecker {
         if (own.isEmpty() && !isProvisional(page)) {
             find("false", page);
             return;
+        }
+        if (own.isEmpty()) {
+            firing().filter(each -> each.startsAt().equals(page.startsAt()))
+                    .findFirst()
+                    .filter(first -> !first.equals(page))
+                    .ifPresent(first -> checkRepeat(first, page));
         }
         List<Incident> covered = Stream.concat(own.stream(), continuedBy(page).stream()).toList();
         if (!covered.isEmpty()) {
@@ -265,8 +283,31 @@ final class IncidentChecker {
     }
 
     private boolean isProvisional(Notification page) {
-        return OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
-                && disturbances.lackedSamples(page.startsAt());
+        return disturbances.lackedSamples(page.startsAt())
+                && (OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
+                        || isOnAnOldValue(page));
+    }
+
+    /// An evaluation during the arrival of a backlog may see an incident in it as going on.
+    private boolean isOnAnOldValue(Notification page) {
+        return incidents.stream()
+                        .noneMatch(each ->
+                                !each.start().isAfter(page.startsAt())
+                                        && each.endsAfter(page.startsAt()))
+                && incidents.stream()
+                        .anyMatch(each ->
+                                disturbances.lackedSamples(each.start())
+                                        && !each.endsAfter(page.startsAt())
+                                        && each.endsAfter(
+                                                page.startsAt().minus(evidence.timing().lookback()))
+                                        && pagesBefore(each, page).findAny().isEmpty());
+    }
+
+    private Stream<Notification> pagesBefore(Incident incident, Notification page) {
+        return firing().filter(each ->
+                each.at().isBefore(page.at())
+                        && !each.startsAt().equals(page.startsAt())
+                        && !each.startsAt().isBefore(incident.start()));
     }
 
     private boolean isInhibited(Incident incident) {

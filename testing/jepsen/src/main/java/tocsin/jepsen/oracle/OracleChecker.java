@@ -106,6 +106,7 @@ final class OracleChecker {
         measures.put("incidents", (long) evidence.incidents().size());
         measures.put("notified", (long) tally.calmDelays.size() + tally.disturbedDelays.size());
         measures.put("continued an open incident", tally.merged);
+        measures.put("overtaken by a later incident", tally.overtaken);
         measures.put("inhibited", tally.inhibited);
         measures.put("fired on missing samples", tally.withdrawn);
         measures.put("repeated by a crash or partition", tally.repeated);

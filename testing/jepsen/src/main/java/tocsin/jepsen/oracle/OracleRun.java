@@ -93,7 +93,13 @@ record OracleRun(
         while (!round.isEmpty()) {
             for (SampleFault fault : round) {
                 if (injected.size() < faults.size() || fits(fault, lastHeal)) {
-                    injected.add(inject(fault, injector, parts.monitor()));
+                    Waiting.pause(timing.steps(2));
+                    // Timers are those of the complete samples only once the senders have caught
+                    // up.
+                    if (!new Disturbances(injected, timing).lackedSamples(Instant.now())) {
+                        parts.monitor().readTimers();
+                    }
+                    injected.add(inject(fault, injector));
                 }
             }
             round.removeIf(fault -> !fits(fault, lastHeal));
@@ -106,10 +112,7 @@ record OracleRun(
         return Instant.now().plus(timing.steps(2)).plus(fault.length(timing)).isBefore(lastHeal);
     }
 
-    private Disturbance inject(SampleFault fault, SampleFaults injector, Monitor monitor)
-            throws IOException {
-        Waiting.pause(timing.steps(2));
-        monitor.readTimers();
+    private Disturbance inject(SampleFault fault, SampleFaults injector) throws IOException {
         Instant from = Instant.now();
         String victim = injector.inject(fault);
         pauseUntil(from.plus(fault.length(timing)));

@@ -10,10 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/// A real Prometheus that scrapes itself, evaluates one file of rules, alerts to one member and
-/// writes its samples to all of them.
+/// A real Prometheus. By default it scrapes itself, evaluates one file of rules, alerts to one
+/// member and writes its samples to all of them.
 public final class Prometheus implements AutoCloseable {
     private final int port = FreePort.find();
     private final Daemon daemon;
@@ -21,10 +22,15 @@ public final class Prometheus implements AutoCloseable {
     /// A Prometheus that is not yet started. `program` is the installed one.
     public Prometheus(
             Path program, Path folder, String rules, Member alerted, List<Member> written) {
+        this(program, folder, rules, port -> configuration(port, alerted, written));
+    }
+
+    /// One with another configuration, which is made from its port. The rules are in `rules.yml`.
+    public Prometheus(Path program, Path folder, String rules, IntFunction<String> configuration) {
         try {
             Files.createDirectories(folder);
             Files.writeString(folder.resolve("rules.yml"), rules);
-            Files.writeString(folder.resolve("prometheus.yml"), configuration(alerted, written));
+            Files.writeString(folder.resolve("prometheus.yml"), configuration.apply(port));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -45,7 +51,7 @@ public final class Prometheus implements AutoCloseable {
         return Commands.find("prometheus");
     }
 
-    private String configuration(Member alerted, List<Member> written) {
+    private static String configuration(int port, Member alerted, List<Member> written) {
         String writers =
                 written.stream()
                         .map(member -> "  - url: " + member.uri("/api/v1/write") + "\n")

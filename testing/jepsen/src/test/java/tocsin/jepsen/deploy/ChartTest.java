@@ -122,6 +122,24 @@ class ChartTest {
     }
 
     @Test
+    void numbersInLabelsAndAnnotationsBecomeStrings() throws IOException {
+        List<Object> objects =
+                render(
+                        "{podLabels: {cost: 1000000}, podAnnotations: {port: 9093}, storage:"
+                                + " {className: '-'}}");
+        assertThat(pods(objects).getMetadata().getLabels()).containsEntry("cost", "1000000");
+        assertThat(pods(objects).getMetadata().getAnnotations()).containsEntry("port", "9093");
+        StatefulSet members = only(objects, StatefulSet.class).getFirst();
+        assertThat(
+                        members.getSpec()
+                                .getVolumeClaimTemplates()
+                                .getFirst()
+                                .getSpec()
+                                .getStorageClassName())
+                .isEmpty();
+    }
+
+    @Test
     void helmLintPasses() {
         LintResult lint = new Helm(CHART).lint().strict().call();
         assertThat(lint.isFailed()).as("%s", lint.getMessages()).isFalse();
@@ -184,11 +202,12 @@ class ChartTest {
         Container member = member(objects);
         assertThat(member.getArgs()).contains("--web.external-url=https://mon.example.org/tocsin/");
         assertThat(member.getStartupProbe().getHttpGet().getPath()).isEqualTo("/tocsin/-/healthy");
-        assertThat(member.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/tocsin/-/ready");
+        assertThat(member.getReadinessProbe().getHttpGet().getPath())
+                .isEqualTo("/tocsin/-/healthy");
         Files.writeString(values, "{externalUrl: 'https://x.org/tocsin', routePrefix: /}");
         String stripped = new Helm(CHART).template().withName("x").withValuesFile(values).call();
         assertThat(member(objects(stripped)).getReadinessProbe().getHttpGet().getPath())
-                .isEqualTo("/-/ready");
+                .isEqualTo("/-/healthy");
         assertThat(member.getVolumeMounts()).anyMatch(each -> each.getName().equals("slack"));
         assertThat(pods(objects).getSpec().getVolumes())
                 .anyMatch(each -> each.getName().equals("slack"));
@@ -642,6 +661,14 @@ class ChartTest {
                 .map(line -> line.split("\"", -1)[1])
                 .containsExactly("replica", "storage.class");
         assertThat(objects(yaml)).isEqualTo(objects(rendered()));
+    }
+
+    @Test
+    void aUsersRootRouteGetsNoGroupBy() throws IOException {
+        List<Object> objects =
+                render("alertmanager: {route: {receiver: a}, receivers: [{name: a}]}");
+        assertThat(only(objects, Secret.class).getFirst().getStringData().get("alertmanager.yml"))
+                .doesNotContain("group_by");
     }
 
     @Test

@@ -86,8 +86,17 @@ class PackagesIT {
 
         String service = shell("sed -n s/^ExecStart=//p /usr/lib/systemd/system/tocsin.service");
         String user = as("tocsin") + "HOME=/var/tmp ";
+
+        // The first command leaves the cache to a process in the background.
+        String cache = "ls /var/tmp/.cache/tocsin/*/*.aot";
+        shell(
+                "("
+                        + user
+                        + "tocsin check rules </dev/null); for _ in $(seq 240); do "
+                        + cache
+                        + " && break; sleep 1; done");
+        assertThat(shell(cache).lines()).hasSize(1);
         assertServes(". /etc/default/tocsin; " + user + service);
-        assertThat(shell("ls /var/tmp/.cache/tocsin/*/*.aot").lines()).hasSize(1);
         assertDemoNotifies(user + "tocsin");
 
         shell("dpkg --purge tocsin; test ! -e /usr/lib/tocsin; test ! -e /etc/tocsin");

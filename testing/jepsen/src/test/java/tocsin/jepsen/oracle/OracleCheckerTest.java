@@ -107,6 +107,26 @@ final class OracleCheckerTest {
     }
 
     @Test
+    void onlyAnIncidentInABacklogMayBeOvertaken() {
+        incident(THRESHOLD, 100, 130);
+        incident(THRESHOLD, 150, 200);
+        notified(THRESHOLD, 150, 155, 205);
+        assertThat(problems()).containsExactly("missed");
+        fault(SampleFault.SENDER_LAG, 90, 150);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void anOldValueMayPageWhileItsBacklogArrives() {
+        incident(THRESHOLD, 100, 130);
+        notified(THRESHOLD, 150, 155, 157);
+        notified(THRESHOLD, 100, 158, 159);
+        assertThat(problems()).contains("false");
+        fault(SampleFault.SENDER_LAG, 90, 150);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void aResolutionMayTakeOnlyTheTolerance() {
         incident("Held", 100, 200);
         notified("Held", 100, 105, 507);
@@ -223,6 +243,20 @@ final class OracleCheckerTest {
         assertThat(problems()).isEmpty();
         notified(THRESHOLD, 120, 125, 320);
         assertThat(problems()).containsExactly("false");
+    }
+
+    @Test
+    void aPageOnAnOldValueIsRepeatedOnlyAcrossAPartition() {
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        incident(THRESHOLD, 100, 130);
+        send(THRESHOLD, true, 140, 301);
+        send(THRESHOLD, true, 140, 305);
+        send(THRESHOLD, false, 140, 310);
+        notified(THRESHOLD, 100, 315, 316);
+        assertThat(problems()).containsExactly("repeated");
+
+        fault(SampleFault.CUT_OFF, 302, 308);
+        assertThat(problems()).isEmpty();
     }
 
     @Test

@@ -23,7 +23,7 @@ final class ReferencePages {
     /// The contents of sections that have upstream's format, or that repeat `outbox.defaults`.
     private static final Pattern DESCRIBED_ELSEWHERE =
             Pattern.compile(
-                    "(.*\\.(http_config|time_intervals\\[])|alerting\\.(alertmanagers|alert_relabel_configs)\\[]|outbox\\.(standard|receivers))\\..*");
+                    "(.*\\.(http_config|sigv4|azuread|google_iam|time_intervals\\[])|alerting\\.(alertmanagers|alert_relabel_configs)\\[]|outbox\\.(standard|receivers))\\..*");
 
     private ReferencePages() {}
 

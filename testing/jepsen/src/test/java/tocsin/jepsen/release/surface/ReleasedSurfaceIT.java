@@ -35,13 +35,32 @@ class ReleasedSurfaceIT {
             Map.of(
                     "tocsin.reason.Description",
                     "lets an Event carry its typed detail without exposing internal types",
+                    "tocsin.http.HttpSettings$Authorization$Signed",
+                    "the cloud identity of a storage, in its released HttpSettings",
+                    "tocsin.http.RequestSigner",
+                    "the component of Signed",
+                    "tocsin.http.RequestSigner$Session",
+                    "the result of RequestSigner",
+                    "tocsin.sns.SigV4",
+                    "lets storages use the AWS credentials that are private to its package",
+                    "tocsin.rules.QueryLanguage",
+                    "the language of a storage, in its released settings",
+                    "tocsin.rules.RuleGroupSpec$Extensions",
+                    "the keys of vmalert, in the released group",
                     "tocsin.replica.MemoryMap",
                     "the map of LoneReplication and the test kit; an internal package would form a"
                             + " cycle");
 
     /// Released defaults that gave wrong results, each with the entry that must replace it. The
     /// upgrade guide lists them. Empty this when the release that corrects them is recorded.
-    private static final Map<String, String> CORRECTED_DEFAULTS = Map.of();
+    private static final Map<String, String> CORRECTED_DEFAULTS =
+            Map.of(
+"""
+alertmanager = {"receivers":[{"name":"default"}],"route":{"group_by":["alertname"],"receiver":"default"}}\
+""",
+"""
+alertmanager = {"receivers":[{"name":"default"}],"route":{"receiver":"default"}}\
+""");
 
     @TempDir static Path offline;
     private static Build build;
