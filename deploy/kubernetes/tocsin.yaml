@@ -208,7 +208,7 @@ spec:
           lifecycle: {preStop: {sleep: {seconds: 5}}}
           # Loading a large data directory can take minutes.
           startupProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 2, failureThreshold: 150}
-          readinessProbe: {httpGet: {path: /-/ready, port: http}, periodSeconds: 5, timeoutSeconds: 3}
+          readinessProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:
             limits:

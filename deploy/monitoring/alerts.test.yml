@@ -89,6 +89,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tocsin_rule_sources_over_limit{job="tocsin", instance="healthy"}', values: 0x60}
+      - {series: 'tocsin_rule_sources_over_limit{job="tocsin", instance="failing"}', values: 0x9 1x50}
+    alert_rule_test:
+      - {alertname: TocsinTooManySources, eval_time: 14m, exp_alerts: []}
+      - alertname: TocsinTooManySources
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {job: tocsin, instance: failing, severity: warning}
+            exp_annotations: {summary: "failing does not evaluate rules for some sources.", runbook: "docs/guides/monitoring.md#tocsintoomanysources"}
+
+  - interval: 1m
+    input_series:
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="healthy", config="rules"}', values: 0x60}
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="failing", config="rules"}', values: 0x9 1x50}
     alert_rule_test:
@@ -241,3 +253,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: tocsin, scope: shop, limit: max_series, severity: warning}
             exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "docs/guides/monitoring.md#tocsinteamlimitreached"}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tocsin_alerts_left_without_integration_total{job="tocsin", instance="a"}', values: 0x9 3x80}
+    alert_rule_test:
+      - {alertname: TocsinAlertsLeftWithoutIntegration, eval_time: 9m, exp_alerts: []}
+      - alertname: TocsinAlertsLeftWithoutIntegration
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {job: tocsin, severity: warning}
+            exp_annotations: {summary: "A change of the configuration has left firing alerts without any integration.", runbook: "docs/guides/monitoring.md#tocsinalertsleftwithoutintegration"}
+      - {alertname: TocsinAlertsLeftWithoutIntegration, eval_time: 75m, exp_alerts: []}

@@ -49,6 +49,14 @@ groups:
           summary: "{{ $labels.instance }} has an invalid configuration or rule file."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinreloadfailed'
 
+      - alert: TocsinTooManySources
+        expr: tocsin_rule_sources_over_limit{job="tocsin"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not evaluate rules for some sources."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsintoomanysources'
+
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
         for: 20m
@@ -98,6 +106,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
+
+      - alert: TocsinAlertsLeftWithoutIntegration
+        expr: max without (instance, pod) (increase(tocsin_alerts_left_without_integration_total{job="tocsin"}[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A change of the configuration has left firing alerts without any integration."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinalertsleftwithoutintegration'
 
       - alert: TocsinTeamConfigRejected
         expr: max without (instance, pod) (tocsin_team_documents_rejected{job="tocsin"}) > 0

@@ -11,11 +11,10 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The contents of alertmanager.yml, stored in a Secret.
+# The contents of alertmanager.yml, stored in a Secret. Until you set `route`, alerts are grouped by alertname.
 alertmanager:
   route:
     receiver: default
-    group_by: [alertname]
   receivers:
     - name: default
 
@@ -106,7 +105,7 @@ reloadInterval: 15s
 
 storage:
   size: 10Gi
-  className: ""           # default: the cluster's default class
+  className: ""           # default: the cluster's default class; "-" for a volume without a class
   # The size at which the oldest samples are deleted, such as 20Gi; 0 for no limit. Default: 60% of the volume.
   samplesRetentionSize: ""
 

@@ -1,12 +1,26 @@
 {{- define "tocsin.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "tocsin.labels" -}}
 {{ include "tocsin.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end }}
+
+{{/* A value of a label or annotation. Helm reads every number as a float, which would print as 1e+06. */}}
+{{- define "tocsin.string" -}}
+{{ if kindIs "string" . }}{{ . }}{{ else }}{{ toJson . }}{{ end }}
+{{- end }}
+
+{{/* Labels or annotations. Kubernetes accepts only strings, and null leaves an entry out. */}}
+{{- define "tocsin.strings" -}}
+{{- $strings := dict }}
+{{- range $name, $value := . }}
+  {{- if not (kindIs "invalid" $value) }}{{ $_ := set $strings $name (include "tocsin.string" $value) }}{{ end }}
+{{- end }}
+{{- toYaml $strings }}
 {{- end }}
 
 {{/* Newer values are read as (.Values.a).b, because `helm upgrade --reuse-values` leaves them undefined. */}}

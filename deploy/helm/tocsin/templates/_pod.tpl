@@ -9,8 +9,7 @@
 
 {{/* The chart's own labels win, because the StatefulSet and the Services select by them. */}}
 {{- define "tocsin.podLabels" -}}
-{{- $labels := dict }}
-{{- range $name, $value := .Values.podLabels }}{{ $_ := set $labels $name (toString $value) }}{{ end }}
+{{- $labels := include "tocsin.strings" (.Values.podLabels | default dict) | fromYaml }}
 {{- include "tocsin.override" (list $labels (include "tocsin.labels" . | fromYaml)) }}
 {{- end }}
 

@@ -33,7 +33,7 @@
 {{/* A LabelSelector in the syntax of kubectl. */}}
 {{- define "tocsin.labelSelector" -}}
 {{- $terms := list }}
-{{- range $name, $value := (.).matchLabels }}{{ $terms = append $terms (printf "%s=%s" $name (toString $value)) }}{{ end }}
+{{- range $name, $value := (.).matchLabels }}{{ $terms = append $terms (printf "%s=%s" $name (include "tocsin.string" $value)) }}{{ end }}
 {{- range (.).matchExpressions }}
   {{- if has .operator (list "In" "NotIn") }}
     {{- $terms = append $terms (printf "%s %s (%s)" .key (lower .operator) (join "," (required "In and NotIn need values" .values))) }}
@@ -115,6 +115,7 @@
     {{- include (ternary "tocsin.ruleFileArgs" "tocsin.syncArgs" $files) . | fromJsonArray | toYaml | nindent 4 }}
   env:
     - {name: TOCSIN_JAVA_OPTS, value: "-XX:TieredStopAtLevel=1"}
+    - {name: TOCSIN_RESTART, value: "true"}
   resources:
     {{- toYaml (.Values.prometheusRules).resources | nindent 4 }}
   volumeMounts:

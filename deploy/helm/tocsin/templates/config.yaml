@@ -7,7 +7,10 @@ metadata:
     {{- include "tocsin.labels" . | nindent 4 }}
 stringData:
   alertmanager.yml: |
-    {{- toYaml .Values.alertmanager | nindent 4 }}
+    {{- /* Helm would merge a group_by in values.yaml into the user's root route. */}}
+    {{- $alertmanager := deepCopy (.Values.alertmanager | default dict) }}
+    {{- if deepEqual ($alertmanager).route (dict "receiver" "default") }}{{ $_ := set $alertmanager.route "group_by" (list "alertname") }}{{ end }}
+    {{- toYaml $alertmanager | nindent 4 }}
   tocsin.yml: |
     {{- include "tocsin.ownConfig" . | nindent 4 }}
   {{- with .Values.webConfig }}

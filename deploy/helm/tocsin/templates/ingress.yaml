@@ -9,7 +9,7 @@ metadata:
     {{- include "tocsin.labels" . | nindent 4 }}
   {{- with .Values.ingress.annotations }}
   annotations:
-    {{- toYaml . | nindent 4 }}
+    {{- include "tocsin.strings" . | nindent 4 }}
   {{- end }}
 spec:
   {{- with .Values.ingress.className }}

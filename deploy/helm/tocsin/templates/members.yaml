@@ -28,7 +28,7 @@ spec:
         {{- include "tocsin.podLabels" . | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
-        {{- toYaml . | nindent 8 }}
+        {{- include "tocsin.strings" . | nindent 8 }}
       {{- end }}
     spec:
       terminationGracePeriodSeconds: {{ hasKey .Values "terminationGracePeriodSeconds" | ternary .Values.terminationGracePeriodSeconds 60 | int }}
@@ -55,7 +55,7 @@ spec:
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
-        {{- toYaml . | nindent 8 }}
+        {{- include "tocsin.strings" . | nindent 8 }}
       {{- end }}
       {{- with .Values.tolerations }}
       tolerations:
@@ -141,7 +141,8 @@ spec:
           {{- end }}
           # Loading a large data directory can take minutes.
           startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 2, failureThreshold: 150}
-          readinessProbe: {httpGet: {path: {{ $prefix }}/-/ready, port: {{ $probePort }}}, periodSeconds: 5, timeoutSeconds: 3}
+          {{- /* /-/ready fails on a full disk, with which a member still pages. Equal disks fill together. */}}
+          readinessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
@@ -203,6 +204,6 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ eq . "-" | ternary "" . | quote }}
         {{- end }}
         resources: {requests: {storage: {{ .Values.storage.size }}}}

@@ -7,6 +7,6 @@ metadata:
     {{- include "tocsin.labels" . | nindent 4 }}
   {{- with (.Values.serviceAccount).annotations }}
   annotations:
-    {{- toYaml . | nindent 4 }}
+    {{- include "tocsin.strings" . | nindent 4 }}
   {{- end }}
 {{- end }}

@@ -7,7 +7,7 @@ metadata:
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
+    {{- include "tocsin.strings" . | nindent 4 }}
     {{- end }}
 spec:
   # The supplied rules and dashboard expect job="tocsin".
