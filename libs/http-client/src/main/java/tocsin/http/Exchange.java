@@ -51,7 +51,11 @@ final class Exchange implements Response.Listener {
     private static final int MIN_CREDENTIAL_LENGTH = 4;
 
     /// Limits how often a request that was not processed is sent.
-    private static final int MAX_ATTEMPTS = 8;
+    private static final int MAX_ATTEMPTS = 16;
+
+    /// The pause between such attempts doubles from a millisecond up to this. A server that turns
+    /// requests away for a moment would otherwise use them all up.
+    private static final long MAX_PAUSE_MILLIS = 200;
 
     /// Jetty's messages for an HTTP/2 stream that the server refused, or ended before it was
     /// written.
@@ -168,7 +172,10 @@ final class Exchange implements Response.Listener {
             } catch (ExecutionException e) {
                 Throwable failure = e.getCause() == null ? e : e.getCause();
                 if (exchange.wasNotProcessed(failure)) {
-                    if (attempt >= MAX_ATTEMPTS) {
+                    var pause = Duration.ofMillis(Math.min(1L << (attempt - 1), MAX_PAUSE_MILLIS));
+                    boolean outOfTime =
+                            left.isPositive() && pause.multipliedBy(2).compareTo(left) >= 0;
+                    if (attempt >= MAX_ATTEMPTS || outOfTime) {
                         String server =
                                 proxy(client, request.url())
                                         .map(proxy -> "the server or the proxy " + proxy.asString())
@@ -180,6 +187,7 @@ final class Exchange implements Response.Listener {
                                         + " connections without processing the request",
                                 failure);
                     }
+                    Thread.sleep(pause);
                 } else if (mayRepeat && exchange.lostConnection(failure)) {
                     mayRepeat = false;
                 } else {

@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import javax.net.ssl.SSLContext;
@@ -105,10 +106,28 @@ final class ConnectionsTest {
     }
 
     @Test
+    void aServerThatTurnsRequestsAwayForAMomentFailsNone() throws Exception {
+        var first = new AtomicLong();
+        long moment = Duration.ofMillis(400).toNanos();
+        try (var server =
+                new ScriptedServer(
+                        tls,
+                        (_, _) -> {
+                            first.compareAndSet(0, System.nanoTime());
+                            return System.nanoTime() - first.get() < moment
+                                    ? Action.REFUSE
+                                    : Action.RESPOND;
+                        })) {
+            sendAll(sender(true), server, 1, 1);
+            assertThat(server.processed()).hasSize(1);
+        }
+    }
+
+    @Test
     void aServerThatProcessesNothingLeavesNoDoubt() throws Exception {
         try (var server = new ScriptedServer(tls, (_, _) -> Action.GO_AWAY)) {
             assertThatThrownBy(() -> sender(true).send(page(server, "page", LONG)))
-                    .hasMessage("the server closed 8 connections without processing the request")
+                    .hasMessage("the server closed 16 connections without processing the request")
                     .isInstanceOfSatisfying(
                             IOException.class, e -> assertThat(inDoubt(e)).isFalse());
         }
