@@ -72,6 +72,7 @@ final class SimSetup {
     Set<String> legacy = Set.of();
 
     Duration peerTimeout = ClusterTiming.DEFAULT.peerTimeout();
+    Duration lookback = EngineOptions.SERVER.lookback();
     Optional<ReplicationSettings> replication =
             Optional.of(ReplicationSettings.withCopyRate(32 << 20));
     Function<Path, StoreSettings> store =
@@ -125,7 +126,7 @@ final class SimSetup {
                         false,
                         MemberSettings.OtlpMode.OFF),
                 new MemberSettings.Query(
-                        EngineOptions.SERVER.lookback(),
+                        lookback,
                         limits.timeout(),
                         limits.maxConcurrency(),
                         limits.maxWaiting(),

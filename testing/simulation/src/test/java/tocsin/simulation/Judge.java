@@ -1,7 +1,13 @@
 package tocsin.simulation;
 
+import tocsin.config.AlertmanagerFile;
 import tocsin.labels.Labels;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.Oracle.Incident;
 
 import java.time.Duration;
@@ -12,7 +18,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// Compares what receivers got with the incidents of the plain fold. It knows only the route
 /// timers, the inhibition and the [Disturbance]s, and nothing of a member's state.
@@ -54,6 +62,25 @@ final class Judge {
 
     /// A notification, and when it arrived by the true clock.
     record Received(Instant at, String sender, String receiver, String group, List<Entry> alerts) {
+        /// Gives a member its own routes, with every integration adding to a list.
+        static BiFunction<String, AlertmanagerFile.Read, PipelineConfig> into(
+                List<Received> received, SimCluster cluster) {
+            return (member, routing) -> {
+                PipelineConfig config = routing.pipeline();
+                Notifier notifier =
+                        notification -> {
+                            received.add(of(cluster.time.now(), member, notification));
+                            return new Delivery.Delivered(Map.of(), "ok");
+                        };
+                List<Integration> integrations =
+                        List.of(new Integration("webhook", 0, true, notifier));
+                return config.withReceivers(
+                        config.receivers().stream()
+                                .map(each -> new Receiver(each.name(), integrations))
+                                .toList());
+            };
+        }
+
         static Received of(Instant at, String sender, Notification sent) {
             return new Received(
                     at,

@@ -1,14 +1,8 @@
 package tocsin.simulation;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
-import tocsin.notify.Integration;
-import tocsin.notify.Notifier;
-import tocsin.notify.Receiver;
-import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.OldTimestamps;
 import tocsin.rules.Oracle;
 import tocsin.rules.SampleSink.Sample;
@@ -120,7 +114,7 @@ final class MemberScenario {
         workload = Workload.random(random.split(), start);
         team = new TeamStory(cluster, random.split(), start);
         cluster.network.noticeUnevenly(Duration.ofSeconds(1));
-        cluster.setup.notifiers = this::notifiers;
+        cluster.setup.notifiers = Judge.Received.into(received, cluster);
     }
 
     static Verdict run(long seed, Faults faults) {
@@ -212,24 +206,6 @@ final class MemberScenario {
                     .put(sample.timestampMillis(), sample.value());
         }
         return series;
-    }
-
-    /// The member's own routes, with every integration sending to the scenario.
-    private PipelineConfig notifiers(String member, AlertmanagerFile.Read routing) {
-        PipelineConfig config = routing.pipeline();
-        Notifier notifier =
-                notification -> {
-                    received.add(Judge.Received.of(cluster.time.now(), member, notification));
-                    return new Delivery.Delivered(Map.of(), "ok");
-                };
-        List<Receiver> receivers =
-                config.receivers().stream()
-                        .map(each ->
-                                new Receiver(
-                                        each.name(),
-                                        List.of(new Integration("webhook", 0, true, notifier))))
-                        .toList();
-        return config.withReceivers(receivers);
     }
 
     private void plan(Faults faults) {
