@@ -56,7 +56,7 @@ final class RejoinTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0})
+    @ValueSource(longs = {14, 28, 48})
     void itNeitherEndsNorUninhibitsAnIncident(long seed) {
         var random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
@@ -116,16 +116,20 @@ final class RejoinTest {
 
     private void scrape(Instant start, SplittableRandom random) {
         for (int site = 0; site < SITES; site++) {
- var sender = new SimSender(cluster, random.split());
-        for (int step = -5; step < STEPS; step++) {
-            Instant at = start.plus(STEP.multipliedBy(step));
+            var sender = new SimSender(cluster, random.split());
+            for (int step = -5; step < STEPS; step++) {
+                Instant at = start.plus(STEP.multipliedBy(step));
                 int phase = step < 4 * site ? OUTAGE : (step - 4 * site) % PERIOD;
-            sender.send(at.plusMillis(random.nextLong(100, 2_000)), List.of(sample("site_down", site, at, phase < OUTAGE), sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2)));
+                sender.send(
+                        at.plusMillis(random.nextLong(100, 2_000)),
+                        List.of(
+                                sample("site_down", site, at, phase < OUTAGE),
+                                sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2)));
+            }
         }
- }
- }
+    }
 
-private static Sample sample(String metric, int site, Instant at, boolean down) {
+    private static Sample sample(String metric, int site, Instant at, boolean down) {
         return new Sample(
                 Labels.of("__name__", metric, "site", "s" + site), at.toEpochMilli(), down ? 1 : 0);
     }

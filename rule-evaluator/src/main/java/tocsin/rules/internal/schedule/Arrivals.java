@@ -1,5 +1,7 @@
 package tocsin.rules.internal.schedule;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.promql.source.ArrivalListener;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,6 +37,7 @@ final class Arrivals implements ArrivalListener {
     private final Map<Labels, Range> late = new ConcurrentHashMap<>();
     private final AtomicBoolean announced = new AtomicBoolean();
     private final AtomicLong evaluatedThrough = new AtomicLong(Long.MIN_VALUE);
+    private final AtomicReference<@Nullable Runnable> onNextReceived = new AtomicReference<>();
     private volatile Instant lastReceived = Instant.MIN;
     private volatile Predicate<String> isRead = _ -> false;
 
@@ -75,7 +79,16 @@ final class Arrivals implements ArrivalListener {
     public void received(long oldest) {
         Instant now = loop.now();
         lastReceived = now;
+        Runnable waiting = onNextReceived.get();
+        if (waiting != null && onNextReceived.compareAndSet(waiting, null)) {
+            loop.surely(waiting);
+        }
         settle.observe(now.toEpochMilli() - Math.max(0, oldest));
+    }
+
+    /// Runs a task on the loop when a sender next reaches this member, in place of any earlier one.
+    void whenReceived(Runnable task) {
+        onNextReceived.set(task);
     }
 
     Instant lastReceived() {

@@ -6,37 +6,41 @@ import tocsin.rules.GroupOwnership;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.time.Deadline;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /// Knows whether this member is cut off: it reaches no majority, and no sender reaches it. It then
-/// sends one alert that says so, in place of those that its lack of samples would cause. Confined
-/// to the rules loop.
+/// sends one alert that says so, in place of those that its lack of samples would cause. It stays
+/// so for a moment after it is reached again: the other of the two, and the missed samples, usually
+/// follow, and what it concluded without them would override the majority's alerts. Confined to the
+/// rules loop.
 final class Isolation {
     private static final String ALERT = "TocsinMemberCutOff";
 
     private final RuleContext context;
     private final GroupOwnership cluster;
-    private final Supplier<Instant> lastReceived;
+    private final Arrivals arrivals;
     private final Consumer<Instant> onReached;
     private final Deadline rejoinWait;
     private Optional<Instant> majorityLostAt = Optional.empty();
     private Optional<Instant> lastInMinority = Optional.empty();
     private Optional<Instant> cutOffSince = Optional.empty();
+    private Optional<Instant> resumesAt = Optional.empty();
     private Optional<Instant> alertStart = Optional.empty();
 
     /// @param onReached gets the time since which evaluations may have lacked samples
     Isolation(
             RuleContext context,
             GroupOwnership cluster,
-            Supplier<Instant> lastReceived,
+            Arrivals arrivals,
             Consumer<Instant> onReached) {
         this.context = context;
         this.cluster = cluster;
-        this.lastReceived = lastReceived;
+        this.arrivals = arrivals;
         this.onReached = onReached;
         this.rejoinWait = new Deadline(context.loop(), context.timing().rewinding().rejoinWait());
     }
@@ -47,6 +51,7 @@ final class Isolation {
         Optional<Instant> lost = majorityLostAt;
         if (cluster.isInMajority()) {
             majorityLostAt = Optional.empty();
+            resumesAt = Optional.empty();
             lost.ifPresent(at -> {
                 rejoinWait.restart();
                 onReached.accept(
@@ -60,14 +65,31 @@ final class Isolation {
         }
         lastInMinority = Optional.of(now);
         majorityLostAt = Optional.of(lost.orElse(now));
-        Instant received = lastReceived.get();
-        Optional<Instant> before = cutOffSince;
+        Instant received = arrivals.lastReceived();
         if (received.isBefore(majorityLostAt.get())
                 || received.isBefore(now.minus(context.timing().senderSilence()))) {
-            cutOffSince = Optional.of(before.orElse(now));
+            cutOffSince = Optional.of(cutOffSince.orElse(now));
+            resumesAt = Optional.empty();
+            arrivals.whenReceived(this::update);
         } else {
+            cutOffSince.ifPresent(since -> reachedBySender(since, now));
+        }
+    }
+
+    /// It waits no longer than it was cut off, so a member that only loses its peers hardly pauses.
+    private void reachedBySender(Instant since, Instant now) {
+        if (resumesAt.isEmpty()) {
+            Duration wait =
+                    Collections.min(
+                            List.of(
+                                    Duration.between(since, now),
+                                    context.timing().rewinding().rejoinWait()));
+            resumesAt = Optional.of(now.plus(wait));
+            context.loop().after(wait, this::update);
+        }
+        if (!now.isBefore(resumesAt.get())) {
             cutOffSince = Optional.empty();
-            before.ifPresent(onReached);
+            onReached.accept(since);
         }
     }
 

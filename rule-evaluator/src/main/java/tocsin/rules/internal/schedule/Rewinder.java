@@ -143,7 +143,7 @@ final class Rewinder implements LateSamples {
         this.arrivals = new Arrivals(loop, settle, timing, maxSettle, this::checkSoon);
         this.queue =
                 new RewindQueue(groups, team -> lanes.computeIfAbsent(team, Lane::new).marked());
-        this.isolation = new Isolation(context, cluster, arrivals::lastReceived, this::markAll);
+        this.isolation = new Isolation(context, cluster, arrivals, this::markAll);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.resumesAt = loop.monotonicNanos();
         cluster.watch(() -> loop.surely(this::onMembersChanged));

@@ -102,8 +102,9 @@ public record RuleTiming(
     ///   pages; lowering it costs CPU while several senders catch up
     /// @param currentAge a series is current when its samples are at most two of its intervals old,
     ///   and at most this. Raising it rewinds for exporters whose timestamps are always old
-    /// @param rejoinWait how long a member that has regained the majority expects its peers'
-    ///   samples to take. Raising it delays resolutions; lowering it judges alerts on old samples
+    /// @param rejoinWait how long a member that is reached again expects its peers and their
+    ///   samples to take. Raising it delays its evaluations; lowering it judges alerts on old
+    ///   samples
     /// @param budget after this long, a rewind skips to the present. Raising it delays later
     ///   backlogs; lowering it leaves more of the record uncorrected
     /// @param reach how far back a rewind goes at most. Raising it keeps more replicated history
