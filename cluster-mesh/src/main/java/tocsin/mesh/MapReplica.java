@@ -64,6 +64,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private final Heartbeat pauseDetector;
     private final StallDetector stalls;
     private boolean informed = true;
+    private long tickOrigin;
 
     /// What the maps of a member share.
     ///
@@ -92,9 +93,19 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         this.antiEntropy = new AntiEntropy<>(store, loop, new Speaker());
     }
 
-    void open() {
+    /// @param origin on the monotonic clock; the maps of a mesh share it
+    void open(long origin) {
+        tickOrigin = origin;
         peersChanged();
-        loop.after(with.timing().tick(), this::tick);
+        scheduleTick();
+    }
+
+    /// All maps tick together, so that their loops and connections wake up once.
+    private void scheduleTick() {
+        long tick = with.timing().tick().toNanos();
+        loop.after(
+                Duration.ofNanos(tick - Math.floorMod(loop.monotonicNanos() - tickOrigin, tick)),
+                this::tick);
     }
 
     void close() {
@@ -426,7 +437,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             return;
         }
         // Schedule first, so that an exception does not stop the ticks.
-        loop.after(with.timing().tick(), this::tick);
+        scheduleTick();
         if (pauseDetector.isMissed()) {
             queues.resyncAll().forEach(antiEntropy::begin);
         }

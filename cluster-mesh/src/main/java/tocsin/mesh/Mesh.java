@@ -43,6 +43,7 @@ public final class Mesh implements Replication, AutoCloseable {
     private final MeshMetrics metrics;
     private final Skews skews;
     private final Map<String, MapReplica<?, ?>> replicas = new ConcurrentHashMap<>();
+    private final CompletableFuture<Long> firstOpened = new CompletableFuture<>();
     private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
 
     /// A mesh over these links, with no maps yet.
@@ -74,7 +75,8 @@ public final class Mesh implements Replication, AutoCloseable {
             if (replicas.putIfAbsent(schema.name(), replica) != null) {
                 throw new IllegalStateException("the map " + schema.name() + " is open already");
             }
-            replica.loop().surely(replica::open);
+            var _ = firstOpened.complete(owner.monotonicNanos());
+            replica.loop().surely(() -> replica.open(firstOpened.resultNow()));
             return replica;
         } catch (IOException e) {
             throw new UncheckedIOException(
