@@ -12,6 +12,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.Oracle.Incident;
 import tocsin.rules.Pager.Page;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.UntidySamples.Kind;
 import tocsin.testkit.Draw;
 import tocsin.testkit.Seeded;
 import tocsin.yaml.Problems;
@@ -39,6 +40,10 @@ class InvariantsTest {
     private enum Mode {
         PUNCTUAL,
         OLD_TIMESTAMPS,
+        JITTER,
+        SLOW_CLOCK,
+        SPARSE,
+        NEW_PODS,
         LAGGING,
         CRASHES,
         CUT_OFF
@@ -106,7 +111,11 @@ class InvariantsTest {
     private static void check(Mode mode, Trial trial) {
         switch (mode) {
             case PUNCTUAL -> checkPunctual(trial);
-            case OLD_TIMESTAMPS -> checkPunctual(trial.withOldTimestamps());
+            case OLD_TIMESTAMPS -> checkPunctual(trial.with(Kind.OLD));
+            case JITTER -> checkPunctual(trial.with(Kind.JITTER));
+            case SLOW_CLOCK -> checkPunctual(trial.with(Kind.SLOW_CLOCK));
+            case SPARSE -> checkPunctual(trial.with(Kind.SPARSE));
+            case NEW_PODS -> checkPunctual(trial.with(Kind.NEW_PODS));
             case LAGGING -> checkLagging(trial);
             case CRASHES -> checkCrashes(trial);
             case CUT_OFF -> checkCutOff(trial);
@@ -121,7 +130,8 @@ class InvariantsTest {
         trial.assertNothingEndsEarly();
         trial.assertPagesAreThoseOfTheOracle();
         assertThat(trial.members.get("a").metric("tocsin_rule_rewinds")).isZero();
-        assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds")).isBetween(5.0, 6.0);
+        assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds"))
+                .isBetween((double) trial.settle.toSeconds(), trial.settle.toSeconds() + 1.0);
     }
 
     private static void checkLagging(Trial trial) {
@@ -161,7 +171,8 @@ class InvariantsTest {
         private final Workload workload;
         private final Instant end = start.plus(Workload.LENGTH);
         private Oracle oracle;
-        private OldTimestamps old;
+        private UntidySamples untidy;
+        private Duration settle = Duration.ofSeconds(5);
 
         Trial(Draw draw) {
             random = draw.random();
@@ -174,8 +185,9 @@ class InvariantsTest {
             members.get(name).load("rules.yml", "groups: []");
         }
 
-        Trial withOldTimestamps() {
-            old = new OldTimestamps(workload, random, start);
+        Trial with(Kind kind) {
+            settle = kind.settle;
+            untidy = new UntidySamples(kind, workload, random, start);
             return this;
         }
 
@@ -230,10 +242,10 @@ class InvariantsTest {
         }
 
         void run(Runnable fault) {
-            if (old == null) {
+            if (untidy == null) {
                 scheduleScrapes();
             } else {
-                old.requests.forEach((at, samples) ->
+                untidy.requests.forEach((at, samples) ->
                         cluster.loop.after(
                                 Duration.between(cluster.loop.now(), at),
                                 () -> cluster.push(samples)));
@@ -244,9 +256,9 @@ class InvariantsTest {
             oracle =
                     new Oracle(
                             groups,
-                            old == null
+                            untidy == null
                                     ? new TreeMap<>(Map.of(Instant.MIN, workload.samples()))
-                                    : old.visible,
+                                    : untidy.visible,
                             cluster.loop.now(),
                             end.plus(TOLERANCE));
             members.values().forEach(member -> member.load("rules.yml", workload.rules()));
@@ -381,7 +393,9 @@ class InvariantsTest {
                         .anyMatch(incident ->
                                 incident.labels().equals(page.labels)
                                         && incident.start().equals(page.start));
-                assertThat(page.paged).as("%s", page).isBefore(page.start.plusSeconds(7));
+                assertThat(page.paged)
+                        .as("%s", page)
+                        .isBefore(page.start.plus(settle).plusSeconds(2));
                 Instant lastSeen = Collections.min(List.of(page.resolved, end));
                 assertThat(isActiveAfter(page.labels, lastSeen.minus(TOLERANCE).minus(SLACK)))
                         .as("%s", page)

@@ -3,9 +3,9 @@ package tocsin.simulation;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.rules.OldTimestamps;
 import tocsin.rules.Oracle;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.UntidySamples;
 import tocsin.rules.Workload;
 
 import java.time.Duration;
@@ -189,7 +189,7 @@ final class MemberScenario {
     }
 
     private NavigableMap<Instant, List<Sample>> sendOldTimestamps() {
-        var old = new OldTimestamps(workload, random.split(), start);
+        var old = new UntidySamples(UntidySamples.Kind.OLD, workload, random.split(), start);
         old.requests.forEach(new SimSender(cluster, random.split())::send);
         return old.visible;
     }
