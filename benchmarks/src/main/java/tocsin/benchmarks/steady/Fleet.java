@@ -4,6 +4,7 @@ import tocsin.jepsen.process.WriteRequest;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,7 +45,13 @@ final class Fleet {
     ///
     /// @param more names and values of further labels, which sort after `job`
     void scrape(int host, long timestamp, WriteRequest into, String... more) {
+        scrape(host, _ -> timestamp, into, more);
+    }
+
+    /// The same with a timestamp for each series, by its number.
+    void scrape(int host, IntToLongFunction timestamps, WriteRequest into, String... more) {
         for (int i = 0; i < SERIES_PER_HOST; i++) {
+            long timestamp = timestamps.applyAsLong(i);
             int metric = i / DEVICES;
             String name =
                     switch (metric % 3) {
