@@ -27,6 +27,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <profiles>
     <!-- Simulations have no deadlines, so in CI they get the CPU time that the other tests leave. -->

@@ -9,6 +9,7 @@ import tocsin.history.MemoryHistory;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.oncall.internal.CalendarSchema;
 import tocsin.oncall.internal.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
@@ -223,10 +224,23 @@ final class SimEnvironment implements Environment, Outputs {
         return cluster.setup.alertmanagers;
     }
 
+    /// A download runs as one step, because a simulated thread must not wait for a real socket.
     @Override
     public Calendars.Loader calendars() {
-        return (_, _, _, _) -> {
-            throw new IOException("a simulation has no calendars");
+        return (feed, location, from, until) -> {
+            var download = new CompletableFuture<CalendarSchema.Content>();
+            process.execute(() -> {
+                try {
+                    download.complete(cluster.setup.calendars.load(feed, location, from, until));
+                } catch (IOException | InterruptedException e) {
+                    download.completeExceptionally(e);
+                }
+            });
+            threads.await(download, Duration.ofMinutes(1));
+            if (download.isCompletedExceptionally()) {
+                throw new IOException(download.exceptionNow().getMessage());
+            }
+            return download.resultNow();
         };
     }
 

@@ -7,7 +7,8 @@ import tocsin.config.internal.PerSource;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.eval.Engine;
@@ -15,6 +16,7 @@ import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.AlertSink;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.rules.RoutedStorages;
@@ -62,6 +64,8 @@ final class SimSetup {
             (_, routing) -> routing.pipeline();
 
     AlertSink alertmanagers = _ -> {};
+    Calendars.Loader calendars = new CalendarDownloads(NETWORK);
+
     Map<String, RoutedStorages.Served> storages = Map.of();
 
     /// Whether a member knows the size of its cluster, as it does from `--cluster.peer`. Without
@@ -83,27 +87,34 @@ final class SimSetup {
 
     /// Parses `alertmanager.yml`, `tocsin.yml` and one rule file.
     static Configuration configuration(String routes, String own, String rules) {
+        return configuration(routes, own, rules, NETWORK);
+    }
+
+    /// The same for integrations that make real requests.
+    static Configuration configuration(String routes, String own, String rules, Network network) {
         var problems = new Problems();
         Optional<AlertmanagerFile.Read> routing =
                 new AlertmanagerFile(
                                 new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
                                 EXTERNAL_URL,
-                                NETWORK)
+                                network)
                         .read(Path.of("alertmanager.yml"), routes, problems);
-        TocsinFile.Read tocsin = TocsinFile.read(Path.of("tocsin.yml"), own, problems);
+        WithOnCall<TocsinFile.Read> tocsin =
+                WithOnCall.read(sections ->
+                        TocsinFile.read(Path.of("tocsin.yml"), own, problems, sections));
         List<RuleGroupSpec> groups = RuleFile.read("rules.yml", rules, _ -> {}, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report());
         }
         return new Configuration(
                 Configuration.hash(routes),
-                routing.get(),
-                tocsin,
+                routing.get().with(tocsin.value().outgoing().terms()),
+                tocsin.value(),
                 groups,
                 "",
                 List.of(),
                 PerSource.read(Path.of("tocsin.yml"), own),
-                OnCallConfig.NONE);
+                tocsin.onCall());
     }
 
     /// The same for a member that notifies nobody itself.
