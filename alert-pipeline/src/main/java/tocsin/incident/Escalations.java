@@ -9,7 +9,6 @@ import tocsin.loop.EventLoop.Timer;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Paging;
-import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Step;
 import tocsin.oncall.internal.StepPages;
@@ -216,16 +215,7 @@ public final class Escalations {
 
     /// The person whom a receiver reaches, or the receiver's name unless there is exactly one.
     public String personOf(String receiver) {
-        List<String> people =
-                onCall.schedules().values().stream()
-                        .flatMap(schedule -> schedule.people().values().stream())
-                        .filter(person ->
-                                person.contacts().stream()
-                                        .anyMatch(contact -> contact.receiver().equals(receiver)))
-                        .map(Person::name)
-                        .distinct()
-                        .toList();
-        return people.size() == 1 ? people.getFirst() : receiver;
+        return onCall.peopleByReceiver().getOrDefault(receiver, receiver);
     }
 
     /// The acknowledgements that stop escalations.

@@ -2,6 +2,8 @@ package tocsin.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import org.junit.jupiter.api.Test;
 
 import tocsin.oncall.internal.CalendarEvent;
@@ -9,6 +11,7 @@ import tocsin.oncall.internal.CalendarSchema;
 import tocsin.oncall.internal.Calendars;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Schedule;
@@ -76,7 +79,11 @@ final class CalendarsTest {
                                         List.of(new CalendarEvent(from, until, title, List.of())),
                                         List.of());
                             },
-                            member.own));
+                            member.own,
+                            new OnCallMetrics(
+                                    new PrometheusRegistry(),
+                                    member.pipeline.unwrap(OnCallHost.class).rosters(),
+                                    member.own::now)));
             use(name, 1);
             calendars.get(name).start();
         }

@@ -3,6 +3,8 @@ package tocsin.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 // 30 s.
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
@@ -12,6 +14,7 @@ import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.HeartbeatSchema;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
@@ -57,7 +60,11 @@ final class HeartbeatsTest {
                             member.replication,
                             member.own,
                             member.peers(),
-                            member.pipeline.unwrap(OnCallHost.class).notices(""));
+                            member.pipeline.unwrap(OnCallHost.class).notices(""),
+                            new OnCallMetrics(
+                                    new PrometheusRegistry(),
+                                    member.pipeline.unwrap(OnCallHost.class).rosters(),
+                                    member.own::now));
             member.pipeline.onArrival(heartbeats::arrived);
             heartbeats.use(Map.of("job", job));
             heartbeats.start();

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Reads an `alertmanager.yml`.
@@ -32,6 +33,7 @@ public final class AlertmanagerFile {
     private final MatcherParser matchers;
     private final String externalUrl;
     private final Network network;
+    private final Function<String, Optional<List<String>>> onCall;
 
     /// A loaded configuration.
     ///
@@ -127,6 +129,18 @@ public final class AlertmanagerFile {
     /// @param externalUrl the base of links in notifications
     /// @param network shared by all HTTP clients
     public AlertmanagerFile(MatcherParser matchers, String externalUrl, Network network) {
+        this(matchers, externalUrl, network, _ -> Optional.of(List.of()));
+    }
+
+    /// Creates a reader whose templates can ask who is on call.
+    ///
+    /// @param onCall who is on call for a schedule now; empty if it is unknown. It must not block
+    public AlertmanagerFile(
+            MatcherParser matchers,
+            String externalUrl,
+            Network network,
+            Function<String, Optional<List<String>>> onCall) {
+        this.onCall = onCall;
         this.matchers = matchers;
         this.externalUrl = externalUrl;
         this.network = network;
@@ -195,7 +209,8 @@ public final class AlertmanagerFile {
             return Optional.empty();
         }
         warnings.addAll(TemplateTexts.check(fields.node(), templates.get(), problems));
-        var wording = new TemplateWording(templates.get(), externalUrl);
+        var bound = new OnCallTemplates(templates.get(), onCall);
+        var wording = new TemplateWording(bound, externalUrl);
         Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);
         pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
         problems.warnings().forEach(warning -> warnings.add(warning.toString()));
@@ -217,7 +232,8 @@ public final class AlertmanagerFile {
                                                 network,
                                                 base,
                                                 document.expanded(),
-                                                wording))));
+                                                bound,
+                                                externalUrl))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

@@ -13,6 +13,7 @@ import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
+import tocsin.template.Templates;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -37,19 +38,22 @@ public final class FragmentReader {
     private final Network network;
     private final Path folder;
     private final YamlNode base;
-    private final TemplateWording baseWording;
+    private final OnCallTemplates baseTemplates;
+    private final String externalUrl;
 
     FragmentReader(
             MatcherParser matchers,
             Network network,
             Path folder,
             YamlNode base,
-            TemplateWording baseWording) {
+            OnCallTemplates baseTemplates,
+            String externalUrl) {
         this.matchers = matchers;
         this.network = network;
         this.folder = folder;
         this.base = base;
-        this.baseWording = baseWording;
+        this.baseTemplates = baseTemplates;
+        this.externalUrl = externalUrl;
     }
 
     /// Parses a fragment. If it is invalid, problems are added and the result is empty.
@@ -106,7 +110,7 @@ public final class FragmentReader {
         String tenant = source.scope().flatMap(Scope::onlyValue).orElse("anonymous");
         return new TemplateReader(network.rules().clock())
                 .readUploaded(fields, templates, tenant)
-                .map(own -> new TemplateWording(own, baseWording.externalUrl()))
+                .map(own -> wording(source, own))
                 .flatMap(wording ->
                         read(
                                 source,
@@ -119,6 +123,7 @@ public final class FragmentReader {
     }
 
     private Optional<WithOnCall<RoutingFragment>> inheriting(Source source, Fields fields) {
+        TemplateWording baseWording = wording(source, baseTemplates.templates());
         Fields server = Fields.of(base, new Problems());
         Fields withoutCredentials =
                 Fields.of(UntrustedFields.withoutCredentials(base), new Problems());
@@ -129,6 +134,10 @@ public final class FragmentReader {
                                 withoutCredentials, folder, network(source), baseWording));
         return read(
                 source, fields, baseWording, new ReceiverReader(defaults::read, server), server);
+    }
+
+    private TemplateWording wording(Source source, Templates templates) {
+        return new TemplateWording(baseTemplates.within(source.prefix(), templates), externalUrl);
     }
 
     /// What replaces the server's routing comes from an administrator.

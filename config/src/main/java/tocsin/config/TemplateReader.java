@@ -2,7 +2,6 @@ package tocsin.config;
 
 import tocsin.files.Globs;
 import tocsin.gotemplate.Limits;
-import tocsin.integration.AlertReference;
 import tocsin.template.GoTemplates;
 import tocsin.template.MarkedTemplates;
 import tocsin.template.MustacheTemplates;
@@ -24,16 +23,6 @@ import java.util.stream.Stream;
 
 /// Loads the files that `templates` lists.
 final class TemplateReader {
-    /// Writes a link that [AlertReference#parse] reads.
-    private static final String LINKS =
-            """
-            {{ define "tocsin.acknowledge_url" }}{{ if .Alerts.Firing }}\
-            {{ .ExternalURL }}/actions/acknowledge?alerts=f\
-            {{ range $i, $alert := .Alerts.Firing }}{{ if lt $i %d }}.{{ .Fingerprint }}{{ end }}{{ end }}\
-            {{ end }}{{ end }}\
-            """
-                    .formatted(AlertReference.MAX_LISTED);
-
     private final InstantSource clock;
 
     TemplateReader(InstantSource clock) {
@@ -53,7 +42,8 @@ final class TemplateReader {
         try {
             return Optional.of(
                     new MarkedTemplates(
-                            load(List.copyOf(files)), new MustacheTemplates(Limits.DEFAULT)));
+                            GoTemplates.load(files, clock, Limits.DEFAULT),
+                            new MustacheTemplates(Limits.DEFAULT)));
         } catch (TemplateException e) {
             top.problem("templates", e.getMessage());
             return Optional.empty();
@@ -75,8 +65,7 @@ final class TemplateReader {
             }
         }
         try {
-            GoTemplates all =
-                    GoTemplates.ofTenant(tenant, clock, Limits.DEFAULT).with("tocsin.tmpl", LINKS);
+            GoTemplates all = GoTemplates.ofTenant(tenant, clock, Limits.DEFAULT);
             for (boolean listed : List.of(false, true)) {
                 for (Map.Entry<String, String> text : new TreeMap<>(texts).entrySet()) {
                     if (patterns.stream().anyMatch(glob -> matches(glob, text.getKey()))
@@ -90,10 +79,6 @@ final class TemplateReader {
             top.problem("templates", String.valueOf(e.getMessage()));
             return Optional.empty();
         }
-    }
-
-    private GoTemplates load(List<Path> files) throws TemplateException {
-        return GoTemplates.load(files, clock, Limits.DEFAULT).with("tocsin.tmpl", LINKS);
     }
 
     private static boolean matches(String glob, String name) {

@@ -46,6 +46,7 @@ public final class Calendars {
 
     private final Loader loader;
     private final Executor fetchers;
+    private final OnCallMetrics metrics;
     private final Set<String> fetching = new HashSet<>();
 
     /// By schedule.
@@ -83,7 +84,9 @@ public final class Calendars {
             ClusterView cluster,
             Rosters rosters,
             Loader loader,
-            Executor fetchers) {
+            Executor fetchers,
+            OnCallMetrics metrics) {
+        this.metrics = metrics;
         this.contents = replication.open(new CalendarSchema(), loop);
         this.fetches = replication.open(new FetchSchema(), loop);
         this.loop = loop;
@@ -98,6 +101,7 @@ public final class Calendars {
 
     /// Replaces the schedules.
     public void use(Map<String, Schedule> schedules) {
+        Set<String> before = sources.keySet();
         sources = new TreeMap<>();
         schedules.forEach((name, schedule) ->
                 schedule.calendar()
@@ -108,6 +112,9 @@ public final class Calendars {
                                                 calendar,
                                                 schedule.location(),
                                                 Optional.of(loop.now())))));
+        before.stream()
+                .filter(name -> !sources.containsKey(name))
+                .forEach(metrics::calendarRemoved);
         schedule();
     }
 
@@ -200,6 +207,7 @@ public final class Calendars {
                                     .log("A calendar was read only in part"));
             var _ = contents.put(name, content);
         }
+        metrics.fetched(name, true);
         record(name, source, Optional.empty());
     }
 
@@ -208,6 +216,9 @@ public final class Calendars {
                 .addKeyValue("schedule", name)
                 .addKeyValue("err", error)
                 .log("Reading a calendar failed; its shifts stay as they are");
+        if (sources.containsKey(name)) {
+            metrics.fetched(name, false);
+        }
         record(
                 name,
                 source,

@@ -44,6 +44,7 @@ public final class Heartbeats {
     private final EventLoop loop;
     private final ClusterView cluster;
     private final Notices notices;
+    private final OnCallMetrics metrics;
 
     /// The alerts that this member keeps firing.
     private Set<Labels> raised = Set.of();
@@ -70,7 +71,12 @@ public final class Heartbeats {
     }
 
     public Heartbeats(
-            Replication replication, EventLoop loop, ClusterView cluster, Notices notices) {
+            Replication replication,
+            EventLoop loop,
+            ClusterView cluster,
+            Notices notices,
+            OnCallMetrics metrics) {
+        this.metrics = metrics;
         this.map = replication.open(new HeartbeatSchema(), loop);
         this.loop = loop;
         this.cluster = cluster;
@@ -205,6 +211,7 @@ public final class Heartbeats {
         }
         raised.stream().filter(labels -> !missing.contains(labels)).forEach(notices::resolve);
         raised = missing;
+        metrics.checked(list());
     }
 
     private boolean mayStart(Status status) {

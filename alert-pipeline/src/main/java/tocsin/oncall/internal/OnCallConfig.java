@@ -4,6 +4,7 @@ import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,24 @@ public record OnCallConfig(
         return inherited.isEmpty()
                 ? inherited
                 : inherited.stream().filter(step -> !step.target().equals(self)).toList();
+    }
+
+    /// By receiver, the person whom it reaches. One that several people share is left out.
+    public Map<String, String> peopleByReceiver() {
+        var people = new HashMap<String, String>();
+        var shared = new HashSet<String>();
+        for (Schedule schedule : schedules.values()) {
+            for (Person person : schedule.people().values()) {
+                for (Person.Contact contact : person.contacts()) {
+                    if (!people.computeIfAbsent(contact.receiver(), _ -> person.name())
+                            .equals(person.name())) {
+                        shared.add(contact.receiver());
+                    }
+                }
+            }
+        }
+        people.keySet().removeAll(shared);
+        return people;
     }
 
     /// Adds the sections of teams. Their names have a prefix, which the server's cannot have.

@@ -24,7 +24,9 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// The functions of notification templates: Alertmanager's and Tocsin's additions.
 final class AlertFunctions {
@@ -59,6 +61,22 @@ final class AlertFunctions {
         all.put("base64encode", TextFunctions.of(AlertFunctions::base64encode));
         all.put("base64decode", TextFunctions.of(AlertFunctions::base64decode));
         all.put("routeLabels", TextFunctions.of(_ -> ""));
+        all.put("onCall", onCall(TemplateData.NOBODY));
+    }
+
+    static GoFunction onCall(Function<String, Optional<List<String>>> people) {
+        return GoFunction.of(
+                args -> {
+                    String schedule = text(args[0]);
+                    List<String> names =
+                            people.apply(schedule)
+                                    .orElseThrow(() ->
+                                            new FunctionException(
+                                                    "unknown schedule \"" + schedule + "\""));
+                    return new Value.Seq(
+                            names.stream().<Value>map(Value::of).toList(), GoType.STRINGS);
+                },
+                STRING);
     }
 
     private static void addTimes(Map<String, GoFunction> all, InstantSource clock) {

@@ -66,6 +66,7 @@ public final class GoTemplates implements Templates {
         try {
             set = set.with("default.tmpl", resource("default.tmpl"));
             set = set.with("email.tmpl", resource("email.tmpl"));
+            set = set.with("tocsin.tmpl", resource("tocsin.tmpl"));
             for (Path file : files) {
                 set = set.with(String.valueOf(file.getFileName()), read(file));
             }
@@ -159,7 +160,14 @@ public final class GoTemplates implements Templates {
                         args -> Value.of(routeLabels.get(TextFunctions.text(args[0]))),
                         GoType.STRING);
         try {
-            Functions bound = set.functions().with(Map.of("routeLabels", routeLabel));
+            Functions bound =
+                    set.functions()
+                            .with(
+                                    Map.of(
+                                            "routeLabels",
+                                            routeLabel,
+                                            "onCall",
+                                            AlertFunctions.onCall(data.onCall())));
             return Bytes.wellFormed(set.execute("", data.value(), bound, limits));
         } catch (tocsin.gotemplate.TemplateException e) {
             throw new TemplateException(e.getMessage());

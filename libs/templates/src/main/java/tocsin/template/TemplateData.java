@@ -6,15 +6,22 @@ import tocsin.labels.Labels;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Alertmanager's template `Data`, built once per notification.
 public final class TemplateData {
+    /// Without a server, every schedule is empty.
+    static final Function<String, Optional<List<String>>> NOBODY = _ -> Optional.of(List.of());
+
     private final Facts facts;
     private final Value value;
+    private final Function<String, Optional<List<String>>> onCall;
 
-    private TemplateData(Facts facts, Value value) {
+    private TemplateData(
+            Facts facts, Value value, Function<String, Optional<List<String>>> onCall) {
         this.facts = facts;
         this.value = value;
+        this.onCall = onCall;
     }
 
     /// An alert of the notification.
@@ -55,14 +62,16 @@ public final class TemplateData {
 
     /// Converts a notification.
     public static TemplateData of(Facts facts) {
-        return new TemplateData(facts, AlertTypes.data(facts));
+        return new TemplateData(facts, AlertTypes.data(facts), NOBODY);
     }
 
     /// Uses a struct instead of a pointer, which affects only error messages.
     static TemplateData byValue(Facts facts) {
         Value.Struct pointer = AlertTypes.data(facts);
         return new TemplateData(
-                facts, new Value.Struct(pointer.struct(), pointer.struct(), pointer.fields()));
+                facts,
+                new Value.Struct(pointer.struct(), pointer.struct(), pointer.fields()),
+                NOBODY);
     }
 
     /// The pairs that all label sets have.
@@ -93,6 +102,17 @@ public final class TemplateData {
     /// The notification.
     public Facts facts() {
         return facts;
+    }
+
+    /// A copy for which the function `onCall` asks `people`.
+    ///
+    /// @param people who is on call for a schedule; empty if it is unknown
+    public TemplateData withOnCall(Function<String, Optional<List<String>>> people) {
+        return new TemplateData(facts, value, people);
+    }
+
+    Function<String, Optional<List<String>>> onCall() {
+        return onCall;
     }
 
     Value value() {

@@ -39,6 +39,22 @@ final class AdditionalFunctionsTest {
                 .containsAll(StringFunctions.all().keySet());
     }
 
+    @Test
+    void templatesOfTheServerRenderOffline() throws TemplateException {
+        var flags =
+                new TemplateRender.Flags(
+                        List.of(),
+                        "{{ template `tocsin.acknowledge_url` . }} {{ onCall `db` }}",
+                        false,
+                        Optional.empty());
+        String data =
+                "{\"externalURL\": \"http://t\", \"alerts\": [{\"status\": \"firing\","
+                        + " \"fingerprint\": \"a\"}]}";
+
+        assertThat(TemplateRender.render(flags, data, Path.of("."), InstantSource.system()))
+                .isEqualTo("http://t/actions/acknowledge?alerts=f.a []");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

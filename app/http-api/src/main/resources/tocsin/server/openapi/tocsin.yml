@@ -885,6 +885,7 @@ components:
         timeToResolve: {$ref: "#/components/schemas/NoiseTiming"}
         rules: {type: array, items: {$ref: "#/components/schemas/NoisyRule"}}
         receivers: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
+        people: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
         days: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
         hours: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
         flapping: {type: array, items: {$ref: "#/components/schemas/FlappingAlert"}}
@@ -1143,6 +1144,7 @@ components:
         fired: {type: integer}
         notifications: {$ref: "#/components/schemas/NotificationCounts"}
         notificationsAtNight: {type: integer}
+        people: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
         firedByAlertAndDay: {type: object, additionalProperties: {type: object, additionalProperties: {type: integer}}}
         notificationsByReceiverAndDay:
           type: object

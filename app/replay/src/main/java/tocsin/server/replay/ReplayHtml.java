@@ -43,6 +43,8 @@ public final class ReplayHtml {
             String scope,
             boolean compares,
             List<Table> totals,
+            boolean hasPeople,
+            List<Verdict.Line> people,
             List<Summary> runs,
             List<String> axis,
             List<Timeline> timelines,
@@ -91,6 +93,8 @@ public final class ReplayHtml {
                                 totals("Notifications by receiver", verdict.receivers()),
                                 totals("Alerts that started firing", verdict.alerts()))
                         : List.of(),
+                verdict.hasPeople(),
+                verdict.people(),
                 runs,
                 axis(),
                 List.of(

@@ -7,6 +7,7 @@ import tocsin.labels.Labels;
 import tocsin.server.replay.ReplayReport.Episode;
 import tocsin.server.replay.ReplayReport.Notice;
 import tocsin.server.replay.ReplayReport.Pages;
+import tocsin.server.replay.ReplayReport.PersonPages;
 import tocsin.server.replay.ReplayReport.Run;
 
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class ReplayJson {
         json.writeNumberField("fired", run.allFired());
         pages(json, "notifications", run.allPages(""));
         json.writeNumberField("notificationsAtNight", run.allNights());
+        people(json, run);
         counts(json, run);
         json.writeArrayFieldStart("episodes");
         for (Episode episode : run.episodes()) {
@@ -87,6 +89,18 @@ public final class ReplayJson {
         }
         json.writeEndArray();
         json.writeNumberField(omitted, run.moreNotices());
+    }
+
+    private static void people(JsonGenerator json, Run run) throws IOException {
+        json.writeArrayFieldStart("people");
+        for (Map.Entry<String, PersonPages> each : run.people().entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("name", each.getKey());
+            json.writeNumberField("notifications", each.getValue().firing());
+            json.writeNumberField("atNight", each.getValue().atNight());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private static void counts(JsonGenerator json, Run run) throws IOException {

@@ -24,6 +24,7 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
     /// @param fired alerts that started firing, by name and UTC day
     /// @param pages notifications by receiver and UTC day
     /// @param nights firing notifications at night, by receiver
+    /// @param people by name, for those who were notified
     /// @param episodes oldest first; `moreEpisodes` counts those beyond the limit
     /// @param notices oldest first; `moreNotices` counts those beyond the limit
     /// @param failing the first error of each rule that failed
@@ -33,6 +34,7 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
             SortedMap<String, SortedMap<LocalDate, Integer>> fired,
             SortedMap<String, SortedMap<LocalDate, Pages>> pages,
             SortedMap<String, Integer> nights,
+            SortedMap<String, PersonPages> people,
             List<Episode> episodes,
             long moreEpisodes,
             List<Notice> notices,
@@ -81,6 +83,15 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
 
         Pages plus(Pages other) {
             return new Pages(firing + other.firing, resolved + other.resolved);
+        }
+    }
+
+    /// The firing notifications to the receivers of one person.
+    public record PersonPages(int firing, int atNight) {
+        static final PersonPages NONE = new PersonPages(0, 0);
+
+        PersonPages plus(PersonPages other) {
+            return new PersonPages(firing + other.firing, atNight + other.atNight);
         }
     }
 

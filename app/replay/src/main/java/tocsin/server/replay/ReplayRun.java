@@ -29,6 +29,7 @@ import tocsin.rules.replay.RuleReplay;
 import tocsin.server.replay.ReplayReport.Episode;
 import tocsin.server.replay.ReplayReport.Notice;
 import tocsin.server.replay.ReplayReport.Pages;
+import tocsin.server.replay.ReplayReport.PersonPages;
 import tocsin.server.replay.ReplayReport.Run;
 
 import java.time.Duration;
@@ -69,6 +70,8 @@ public final class ReplayRun {
     private final SortedMap<String, SortedMap<LocalDate, Integer>> fired = new TreeMap<>();
     private final SortedMap<String, SortedMap<LocalDate, Pages>> pages = new TreeMap<>();
     private final SortedMap<String, Integer> nights = new TreeMap<>();
+    private final SortedMap<String, PersonPages> people = new TreeMap<>();
+    private final Map<String, String> peopleByReceiver;
     private final Map<Fingerprint, Episode> firing = new HashMap<>();
     private final List<Episode> episodes = new ArrayList<>();
     private final List<Notice> notices = new ArrayList<>();
@@ -183,6 +186,7 @@ public final class ReplayRun {
         this.noticeBytes = listBytes;
         this.input = input;
         this.change = change;
+        this.peopleByReceiver = change.onCall().peopleByReceiver();
     }
 
     /// Runs a replay on this thread.
@@ -347,6 +351,13 @@ public final class ReplayRun {
         if (sent.isFiring() && input.night().has(page.at())) {
             nights.merge(sent.receiver(), 1, Integer::sum);
         }
+        String person = peopleByReceiver.get(sent.receiver());
+        if (sent.isFiring() && person != null) {
+            people.merge(
+                    person,
+                    new PersonPages(1, input.night().has(page.at()) ? 1 : 0),
+                    PersonPages::plus);
+        }
         noticeBytes -= ReplayCost.ofItem(sent.groupLabels());
         if (notices.size() < MAX_LISTED && noticeBytes >= 0) {
             notices.add(
@@ -398,6 +409,7 @@ public final class ReplayRun {
                 fired,
                 pages,
                 nights,
+                people,
                 episodes,
                 moreEpisodes,
                 notices,

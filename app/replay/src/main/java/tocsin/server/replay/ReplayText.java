@@ -36,6 +36,7 @@ public final class ReplayText {
         out.append(verdict.scope()).append(".\n");
         totals("receiver", verdict.receivers());
         totals("alert", verdict.alerts());
+        verdict.people().forEach(this::person);
         out.append("\n");
         report.before().ifPresent(run -> summary("before", run));
         summary(report.before().isPresent() ? "after " : "run   ", report.after());
@@ -75,6 +76,19 @@ public final class ReplayText {
                                 line.before()));
             }
         }
+    }
+
+    private void person(Verdict.Line line) {
+        out.append(
+                "  person %s: %s, %d at night"
+                        .formatted(
+                                line.name(),
+                                Verdict.count(line.after(), "notification"),
+                                line.nightAfter()));
+        if (report.before().isPresent()) {
+            out.append(" (before: %d, %d at night)".formatted(line.before(), line.nightBefore()));
+        }
+        out.append('\n');
     }
 
     private record Row(String name, String day, String before, String after) {}

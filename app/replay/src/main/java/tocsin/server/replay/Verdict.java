@@ -2,6 +2,7 @@ package tocsin.server.replay;
 
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.server.replay.ReplayReport.Episode;
+import tocsin.server.replay.ReplayReport.PersonPages;
 import tocsin.server.replay.ReplayReport.Run;
 
 import java.time.Instant;
@@ -23,22 +24,25 @@ import java.util.stream.Stream;
 ///
 /// @param compares whether there is a run before the change
 /// @param receivers notification counts, largest change first
+/// @param people the same for people
 /// @param alerts counts of alerts that started firing, in the same order
 /// @param warnings failed rules and missing data in either run
 public record Verdict(
         String sentence,
         boolean compares,
         List<Line> receivers,
+        List<Line> people,
         List<Line> alerts,
         String scope,
         List<String> warnings) {
     /// Copies the lists.
     public Verdict {
         receivers = List.copyOf(receivers);
+        people = List.copyOf(people);
         alerts = List.copyOf(alerts);
     }
 
-    /// A receiver or an alert.
+    /// A receiver, a person or an alert.
     ///
     /// @param nightBefore how many of `before` were at night; 0 for alerts
     public record Line(String name, int before, int after, int nightBefore, int nightAfter) {
@@ -71,9 +75,24 @@ public record Verdict(
                 sentence(report, receivers),
                 before.isPresent(),
                 receivers,
+                lines(
+                        names(before, after, Run::people),
+                        before,
+                        after,
+                        (run, name) -> pages(run, name).firing(),
+                        (run, name) -> pages(run, name).atNight()),
                 alerts,
                 after.scope(),
                 warnings(report));
+    }
+
+    /// Whether any person was notified.
+    public boolean hasPeople() {
+        return !people.isEmpty();
+    }
+
+    private static PersonPages pages(Run run, String person) {
+        return run.people().getOrDefault(person, PersonPages.NONE);
     }
 
     private static List<String> warnings(ReplayReport report) {

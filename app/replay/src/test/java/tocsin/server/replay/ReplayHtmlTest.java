@@ -35,6 +35,7 @@ final class ReplayHtmlTest {
                 daily(text, 1),
                 daily(text, new Pages(2, 3)),
                 new TreeMap<>(),
+                new TreeMap<>(Map.of(text, new ReplayReport.PersonPages(2, 1))),
                 List.of(new Episode(text, labels, NOON, Optional.empty())),
                 0,
                 List.of(new Notice(NOON, text, text, labels, false, text, 1)),

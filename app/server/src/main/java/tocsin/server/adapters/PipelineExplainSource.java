@@ -7,21 +7,30 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
+import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
+import tocsin.server.member.alerts.OnCallPart;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.ActiveConfiguration;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /// Reads the pipeline on its loop, and the history on the caller's thread.
-public record PipelineExplainSource(PipelinePart part, HistoryPart cluster, MemoryPool memory)
+public record PipelineExplainSource(
+        PipelinePart part,
+        OnCallPart onCall,
+        ActiveConfiguration config,
+        HistoryPart cluster,
+        MemoryPool memory)
         implements ExplainSource {
     private <T> T ask(Function<AlertPipeline, T> question) {
         return part.loop().ask(() -> question.apply(part.pipeline())).join();
@@ -65,6 +74,16 @@ public record PipelineExplainSource(PipelinePart part, HistoryPart cluster, Memo
     @Override
     public List<Route> routes(Labels alert) {
         return part.config().pipeline().route().match(alert);
+    }
+
+    @Override
+    public List<Heartbeats.Status> heartbeats() {
+        return ask(_ -> onCall.heartbeats().list());
+    }
+
+    @Override
+    public Map<String, String> peopleByReceiver() {
+        return config.current().onCall().peopleByReceiver();
     }
 
     @Override

@@ -7,6 +7,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
+import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
@@ -15,6 +16,7 @@ import tocsin.server.http.RequestScope;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,6 +66,16 @@ public record RequestExplainSource(ExplainSource all) implements ExplainSource {
     @Override
     public List<Route> routes(Labels alert) {
         return forRequest().routes(alert);
+    }
+
+    @Override
+    public List<Heartbeats.Status> heartbeats() {
+        return forRequest().heartbeats();
+    }
+
+    @Override
+    public Map<String, String> peopleByReceiver() {
+        return all.peopleByReceiver();
     }
 
     @Override

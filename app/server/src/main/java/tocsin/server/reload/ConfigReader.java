@@ -19,6 +19,7 @@ import tocsin.labels.MatcherParser;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -66,6 +67,8 @@ public final class ConfigReader {
     /// The patterns of all files that the configuration names.
     private volatile List<String> globs;
 
+    private volatile Optional<Rosters> rosters = Optional.empty();
+
     private volatile String versionRead = "";
 
     private volatile List<String> ruleGlobsRead = List.of();
@@ -91,7 +94,20 @@ public final class ConfigReader {
                         options.storage().path().resolve("rule-files"), InstantSource.system());
         this.reader =
                 new AlertmanagerFile(
-                        new MatcherParser(options.matchers(), "config"), externalUrl, network);
+                        new MatcherParser(options.matchers(), "config"),
+                        externalUrl,
+                        network,
+                        this::onCall);
+    }
+
+    /// Gives templates the schedules, which exist only after the first configuration was read.
+    public void use(Rosters opened) {
+        rosters = Optional.of(opened);
+    }
+
+    private Optional<List<String>> onCall(String schedule) {
+        return rosters.flatMap(all -> all.get(schedule))
+                .map(roster -> List.copyOf(roster.at(Instant.now()).keySet()));
     }
 
     public void check(String expression) {

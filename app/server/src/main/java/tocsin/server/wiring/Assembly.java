@@ -9,6 +9,7 @@ import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Rosters;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.ShadowedRules;
 import tocsin.server.api.tocsin.OnCallTokens;
@@ -104,10 +105,9 @@ public final class Assembly {
                 new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
         Member member = Member.open(settings, environment, config);
 
-        security.admit(
-                new OnCallTokens(
-                        member.onCall().heartbeats(),
-                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters()));
+        Rosters rosters = member.pipeline().pipeline().unwrap(OnCallHost.class).rosters();
+        reader.use(rosters);
+        security.admit(new OnCallTokens(member.onCall().heartbeats(), rosters));
         alertmanagers.recordIn(member.pipeline().rejectedAlerts());
         var storages = new StoragesPart(member, settings, budget, ofStorages, registry);
         Map<String, Served> served = storages.use(first.own().storages());

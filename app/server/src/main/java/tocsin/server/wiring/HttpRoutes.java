@@ -410,7 +410,11 @@ record HttpRoutes(
 
     private PipelineExplainSource recorded() {
         return new PipelineExplainSource(
-                member.pipeline(), history(), budget.pool(MemoryUse.QUERIES));
+                member.pipeline(),
+                member.onCall(),
+                member.config(),
+                history(),
+                budget.pool(MemoryUse.QUERIES));
     }
 
     private ScopedRuleStatus ruleStatus() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static tocsin.testkit.Await.eventually;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,10 @@ final class PhoneCallbacksTest {
                 .contains("<Gather numDigits=\"1\" action=\"" + FakePhones.CALLBACK);
         assertThat(member.get("/api/tocsin/v1/explain?filter=alertname%3DDisk"))
                 .contains("not-delivered");
+        JsonNode person = member.json("/api/tocsin/v1/noise").at("/people/0");
+        assertThat(person.path("name").asText()).isEqualTo("ana");
+        assertThat(person.path("notifications").asInt()).isEqualTo(2);
+        assertThat(member.get("/noise")).contains("<td data-name=\"Person\"><b>ana</b>");
 
         Map<String, String> key = Map.of("CallSid", "CA1", "Digits", "1");
         assertThat(phones.post(member, "wrong", key)).startsWith("401");

@@ -40,6 +40,12 @@ final class TeamHeartbeatsTest {
             assertThat(member.user("a").send("POST", PING).statusCode()).isEqualTo(404);
             succeeded(member.user("sender").send("PUT", PING));
             assertThat(owner.json(ALL).at("/0/state").asText()).isEqualTo("ok");
+            String explain = "/api/tocsin/v1/explain?filter=heartbeat%3D~%22.*job%22";
+            assertThat(owner.json(explain).path("verdict").asText())
+                    .matches(
+                            "The heartbeat beta/b-routes/nightly job was last pinged at .*, and is"
+                                    + " due at .*");
+            assertThat(member.user("a").send("GET", explain).statusCode()).isEqualTo(404);
 
             String basic =
                     "Basic "
@@ -68,6 +74,11 @@ final class TeamHeartbeatsTest {
             eventually(() ->
                     assertThat(owner.get("/api/v2/alerts"))
                             .contains("TocsinHeartbeatMissing", "beta/b-routes/other"));
+            assertThat(owner.get(explain.replace("job", "other")))
+                    .contains("other was never pinged, and was due at");
+            assertThat(member.user("root").get("/metrics"))
+                    .contains(
+                            "tocsin_heartbeat_due_timestamp_seconds{heartbeat=\"beta/b-routes/other\"}");
             assertThat(owner.get("/api/v2/status")).doesNotContain(TOKEN);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -40,8 +41,31 @@ final class TeamSchedulesTest {
             assertThat(other.send("DELETE", overrides + "/" + id).statusCode()).isEqualTo(404);
 
             assertThat(owner.json(ALL).at("/0/onCall/0").asText()).isEqualTo("ana");
+            assertThat(member.user("root").get("/metrics"))
+                    .contains("tocsin_schedule_people_on_call{schedule=\"beta/b-routes/db\"} 1");
+            assertThat(onCall(owner, "db")).isEqualTo("ana");
+            assertThat(onCall(other, "db")).contains("unknown schedule");
+            assertThat(onCall(other, "beta/b-routes/db")).contains("unknown schedule");
+
             TwoTeams.succeeded(owner.send("DELETE", overrides + "/" + id));
             assertThat(owner.json(ALL).at("/0/onCall")).isEmpty();
         }
+    }
+
+    /// Renders the function for a group of the user's team.
+    private static String onCall(TwoTeams.User user, String schedule) throws Exception {
+        String alert = user.fire("Down", "'instance':'a'");
+        String group =
+                user.json("/api/tocsin/v1/explain?fingerprint=" + alert)
+                        .findValue("groupKey")
+                        .asText();
+        return user.send(
+                        "POST",
+                        "/api/tocsin/v1/template/render?group=" + TwoTeams.encode(group),
+                        "text/plain",
+                        "{{ onCall `%s` | join `, ` }}"
+                                .formatted(schedule)
+                                .getBytes(StandardCharsets.UTF_8))
+                .body();
     }
 }

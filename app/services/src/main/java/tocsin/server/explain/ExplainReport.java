@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param dropped the number of matching alerts that rules raise and relabelling drops
 /// @param unlisted a rejection of further matching alerts, which were too many to record
+/// @param heartbeat the state of a matching heartbeat, if no alert or rule matches
 /// @param more whether further rules or alerts match
 /// @param notes facts that may matter, such as a failed reload
 /// @param warnings the reasons that the answer may be incomplete
@@ -28,6 +29,7 @@ public record ExplainReport(
         List<AlertReport> alerts,
         int dropped,
         Optional<Cause> unlisted,
+        Optional<Cause> heartbeat,
         boolean more,
         List<Cause> notes,
         List<String> warnings,
@@ -36,7 +38,7 @@ public record ExplainReport(
     private static final Duration RECENT_ALERT = Duration.ofHours(1);
 
     public boolean isEmpty() {
-        return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty();
+        return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty() && heartbeat.isEmpty();
     }
 
     /// One sentence about the active alerts if there are any, else about the rule, else about the
@@ -81,6 +83,7 @@ public record ExplainReport(
                     "Probably rejected: " + asClause(unlisted.get().text()));
         }
         return rule.map(this::ofRule)
+                .or(() -> heartbeat)
                 .orElseGet(() ->
                         new Cause(
                                 Reason.UNKNOWN,

@@ -83,6 +83,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 alerts,
                 0,
                 Optional.empty(),
+                Optional.empty(),
                 false,
                 notes(input, found, alerts, at),
                 warnings,
@@ -142,16 +143,25 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         if (!alerts.isEmpty()) {
             unlisted.ifPresent(notes::add);
         }
+        List<Cause> heartbeats =
+                at.isPresent() ? List.of() : HeartbeatCauses.of(source.heartbeats(), matchers);
+        Optional<Cause> heartbeat =
+                heartbeats.stream().findFirst().filter(_ -> found.isEmpty() && alerts.isEmpty());
+        notes.addAll(heartbeats);
+        heartbeat.ifPresent(notes::remove);
         return new ExplainReport(
                 input.rejections().at(),
                 found,
                 alerts,
                 (int) routed.stream().filter(Optional::isEmpty).count(),
                 unlisted,
+                heartbeat,
                 candidates.size() > MAX_ALERTS || selected.size() > MAX_RULES,
                 notes,
                 warnings,
-                found.isEmpty() && alerts.isEmpty() ? suggestions(matchers) : List.of());
+                found.isEmpty() && alerts.isEmpty() && heartbeat.isEmpty()
+                        ? suggestions(matchers)
+                        : List.of());
     }
 
     private List<AlertReport> reports(List<Fingerprint> ids, Optional<Instant> at)

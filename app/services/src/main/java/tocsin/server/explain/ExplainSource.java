@@ -7,11 +7,13 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
+import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,6 +56,16 @@ public interface ExplainSource {
     /// Whether a member, as the history names it, is part of the cluster now.
     default boolean isLive(String member) {
         return true;
+    }
+
+    /// The heartbeats as of now.
+    default List<Heartbeats.Status> heartbeats() {
+        return List.of();
+    }
+
+    /// By receiver, the one person whom it reaches.
+    default Map<String, String> peopleByReceiver() {
+        return Map.of();
     }
 
     /// This source as the current request sees it. Use the result for one report, so that what it

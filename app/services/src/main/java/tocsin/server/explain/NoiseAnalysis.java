@@ -126,6 +126,7 @@ public final class NoiseAnalysis {
                         .sorted(Comparator.comparing(NoiseReport.Rule::count, NOISIEST))
                         .toList(),
                 noisiest(receivers),
+                people(),
                 List.copyOf(days.values()),
                 List.copyOf(hours.values()),
                 flapping(),
@@ -246,6 +247,18 @@ public final class NoiseAnalysis {
                 Timing.of(rule.toAcknowledge.stream()),
                 Timing.of(rule.toResolve.stream()),
                 replay);
+    }
+
+    private List<Count> people() {
+        var people = new HashMap<String, Count>();
+        source.peopleByReceiver()
+                .forEach((receiver, person) -> {
+                    Count count = receivers.get(receiver);
+                    if (count != null) {
+                        add(people, person, count.notifications(), count.atNight());
+                    }
+                });
+        return noisiest(people);
     }
 
     private List<Flapping> flapping() {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /// firing alerts to one integration.
 ///
 /// @param rules by alert name, noisiest first; a notification counts for each name in it
+/// @param people the sums of their receivers, noisiest first
 /// @param days each date in the night's time zone
 /// @param hours each hour of the day
 /// @param warnings the reasons that the report may be incomplete
@@ -23,13 +24,14 @@ public record NoiseReport(
         Count total,
         List<Rule> rules,
         List<Count> receivers,
+        List<Count> people,
         List<Count> days,
         List<Count> hours,
         List<Flapping> flapping,
         Optional<Timing> timeToAcknowledge,
         Optional<Timing> timeToResolve,
         List<String> warnings) {
-    /// The notifications of a rule, receiver, day or hour.
+    /// The notifications of a rule, receiver, person, day or hour.
     public record Count(String name, int notifications, int atNight) {
         Count plus(Count other) {
             return new Count(name, notifications + other.notifications, atNight + other.atNight);

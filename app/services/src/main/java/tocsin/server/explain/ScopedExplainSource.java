@@ -7,6 +7,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
+import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.AlertStatus;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Explanation;
@@ -14,6 +15,7 @@ import tocsin.routing.Route;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -101,6 +103,18 @@ public final class ScopedExplainSource implements ExplainSource {
     @Override
     public List<Route> routes(Labels alert) {
         return scope.contains(alert) ? all.routes(alert) : List.of();
+    }
+
+    @Override
+    public List<Heartbeats.Status> heartbeats() {
+        return all.heartbeats().stream()
+                .filter(each -> scope.contains(each.heartbeat().labels()))
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> peopleByReceiver() {
+        return all.peopleByReceiver();
     }
 
     @Override

@@ -153,6 +153,7 @@ final class PastReasonsTest {
                         alerts,
                         0,
                         Optional.empty(),
+                        Optional.empty(),
                         false,
                         List.of(),
                         List.of(),

@@ -100,15 +100,8 @@ public final class NoiseCommand implements Callable<Integer> {
                                 text(rule, "flaps"),
                                 median(rule, "timeToAcknowledge"),
                                 median(rule, "timeToResolve")));
-        print(
-                out,
-                report.path("receivers"),
-                new Table("Receiver", "Notifications", "At night"),
-                (table, each) ->
-                        table.line(
-                                text(each, "name"),
-                                text(each, "notifications"),
-                                text(each, "atNight")));
+        printCounts(out, report.path("receivers"), "Receiver");
+        printCounts(out, report.path("people"), "Person");
         print(
                 out,
                 report.path("flapping"),
@@ -126,6 +119,18 @@ public final class NoiseCommand implements Callable<Integer> {
                 (table, rule) ->
                         table.line(text(rule, "name"), withoutCredentials + text(rule, "replay")));
         return 0;
+    }
+
+    private void printCounts(ReportPrinter out, JsonNode rows, String heading) {
+        print(
+                out,
+                rows,
+                new Table(heading, "Notifications", "At night"),
+                (table, each) ->
+                        table.line(
+                                text(each, "name"),
+                                text(each, "notifications"),
+                                text(each, "atNight")));
     }
 
     private void print(

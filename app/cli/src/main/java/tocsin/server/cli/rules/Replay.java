@@ -15,6 +15,8 @@ import tocsin.duration.DurationText;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.parse.ParserOptions;
@@ -90,7 +92,8 @@ public final class Replay implements Callable<Integer> {
 
     @Option(
             names = "--tocsin.config",
-            description = "Take the storages and evaluation settings from this tocsin.yml.")
+            description =
+                    "Take the storages, schedules and evaluation settings from this tocsin.yml.")
     Optional<Path> tocsinConfig = Optional.empty();
 
     @Option(names = "--rules", description = "Rule files, as globs; repeatable.")
@@ -177,6 +180,13 @@ public final class Replay implements Callable<Integer> {
                                         + " of evaluation.per_source selects none of the replayed"
                                         + " rule files.\n");
             }
+        }
+        if (!changed.onCall().schedules().isEmpty()) {
+            globals.streams()
+                    .err()
+                    .print(
+                            "Note: only a replay on the server has the overrides and calendars of"
+                                    + " schedules.\n");
         }
         Change original = compares ? original(changed, own) : changed;
         ReplayRun.Input input = input(start, end, original, changed, own, network);
@@ -364,11 +374,28 @@ public final class Replay implements Callable<Integer> {
                         groups,
                         settings,
                         routing.map(
-                                path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()))
+                                path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()),
+                        schedules(),
+                        List.of())
                 .withSources(
                         tocsinConfig
                                 .map(path -> PerSource.read(path, ConfigFiles.text(path)))
                                 .orElse(List.of()));
+    }
+
+    /// Escalations are replayed only for the sake of schedules.
+    private OnCallConfig schedules() {
+        return tocsinConfig
+                .map(path ->
+                        WithOnCall.read(sections ->
+                                        TocsinFile.read(
+                                                path,
+                                                ConfigFiles.text(path),
+                                                new Problems(),
+                                                sections))
+                                .onCall())
+                .filter(onCall -> !onCall.schedules().isEmpty())
+                .orElse(OnCallConfig.NONE);
     }
 
     private Run run(ReplayRun.Input input, Change change, String name) throws InterruptedException {

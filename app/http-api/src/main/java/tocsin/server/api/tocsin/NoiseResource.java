@@ -57,6 +57,7 @@ public final class NoiseResource {
             timing("timeToResolve", report.timeToResolve());
             JsonFields.objects(json, "rules", report.rules(), this::rule);
             JsonFields.objects(json, "receivers", report.receivers(), this::count);
+            JsonFields.objects(json, "people", report.people(), this::count);
             JsonFields.objects(json, "days", report.days(), this::count);
             JsonFields.objects(json, "hours", report.hours(), this::count);
             JsonFields.objects(

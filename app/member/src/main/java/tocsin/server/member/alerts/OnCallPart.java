@@ -6,6 +6,7 @@ import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.ScheduleNotices;
 import tocsin.server.member.cluster.MeshPart;
@@ -34,15 +35,21 @@ public record OnCallPart(
                                             pipeline.pipeline()
                                                     .unwrap(OnCallHost.class)
                                                     .notices(externalUrl);
+                                    Rosters rosters =
+                                            pipeline.pipeline().unwrap(OnCallHost.class).rosters();
+                                    var metrics =
+                                            new OnCallMetrics(
+                                                    environment.registry(),
+                                                    rosters,
+                                                    environment.clock());
                                     var heartbeats =
                                             new Heartbeats(
                                                     mesh.replication(),
                                                     loop,
                                                     pipeline.modes(),
-                                                    notices);
+                                                    notices,
+                                                    metrics);
                                     pipeline.pipeline().onArrival(heartbeats::arrived);
-                                    Rosters rosters =
-                                            pipeline.pipeline().unwrap(OnCallHost.class).rosters();
                                     var calendars =
                                             new Calendars(
                                                     mesh.replication(),
@@ -50,7 +57,8 @@ public record OnCallPart(
                                                     pipeline.modes(),
                                                     rosters,
                                                     environment.outputs().calendars(),
-                                                    fetchers);
+                                                    fetchers,
+                                                    metrics);
                                     return new OnCallPart(
                                             loop,
                                             heartbeats,

@@ -51,6 +51,8 @@ public final class NoisePage {
             List<RuleRow> rules,
             boolean moreRules,
             List<Bar> receivers,
+            List<Bar> people,
+            boolean hasPeople,
             List<FlappingRow> flapping) {}
 
     record Chart(String heading, int width, int peak, List<Bar> bars, String first, String last) {}
@@ -108,6 +110,8 @@ public final class NoisePage {
                 rules.stream().map(bar -> row(report.rules().get(bar.index()), bar)).toList(),
                 report.rules().size() > MAX_RULES,
                 bars(report.receivers()),
+                bars(report.people()),
+                !report.people().isEmpty(),
                 report.flapping().stream()
                         .map(each ->
                                 new FlappingRow(
