@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// Explains the current state of one alert. It prefers replicated state, so that members agree. Use
 /// an instance once, on the pipeline's loop.
@@ -203,7 +204,8 @@ final class Explainer {
                         integrations(
                                 group,
                                 receiver,
-                                Optional.of(escalation(page, primary, start.isPresent())))));
+                                Optional.of(escalation(page, primary, start.isPresent())),
+                                status -> withGap(status, page, primary))));
         for (String receiver : sources.escalations().receivers(primary)) {
             if (!first.containsKey(receiver) && wasNotified(group, receiver)) {
                 explained.addAll(
@@ -212,6 +214,19 @@ final class Explainer {
             }
         }
         return explained;
+    }
+
+    /// Says so if a notification was sent only because a schedule has nobody on call.
+    private DeliveryStatus withGap(DeliveryStatus status, Page page, String primary) {
+        boolean isGap =
+                page.cause() instanceof Page.Unknown
+                        || (page.cause() instanceof Page.Nobody nobody && !nobody.next());
+        if (!isGap || page.first().isAfter(now) || status.reason() != Reason.SENT) {
+            return status;
+        }
+        DeliveryStatus explained = status.and(page.describe(primary));
+        return new DeliveryStatus(
+                explained.rank(), explained.headline(), explained.outlook(), Reason.NOBODY_ON_CALL);
     }
 
     private boolean wasNotified(Membership group, String receiver) {
@@ -243,6 +258,14 @@ final class Explainer {
     /// @param condition when a fallback or escalation is used; empty for the route's own receiver
     private List<Explanation.Ear> integrations(
             Membership group, String receiver, Optional<String> condition) {
+        return integrations(group, receiver, condition, status -> status);
+    }
+
+    private List<Explanation.Ear> integrations(
+            Membership group,
+            String receiver,
+            Optional<String> condition,
+            UnaryOperator<DeliveryStatus> refine) {
         var explained = new ArrayList<Explanation.Ear>();
         for (Integration integration : integrationsOf(receiver)) {
             LogKey key = integration.key(group.key(), receiver);
@@ -257,6 +280,7 @@ final class Explainer {
                                     alert.isResolved(now)
                                             ? resolved(group, key, integration, last)
                                             : firing(group, key, last));
+            status = refine.apply(status);
             statuses.add(status);
             explained.add(new Explanation.Ear(key.place(), last, status.text(), status.reason()));
         }

@@ -209,8 +209,8 @@ public final class AlertmanagerFile {
             return Optional.empty();
         }
         warnings.addAll(TemplateTexts.check(fields.node(), templates.get(), problems));
-        var bound = new OnCallTemplates(templates.get(), onCall);
-        var wording = new TemplateWording(bound, externalUrl);
+        var wording =
+                new TemplateWording(new OnCallTemplates(templates.get(), onCall), externalUrl);
         Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);
         pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
         problems.warnings().forEach(warning -> warnings.add(warning.toString()));
@@ -232,8 +232,7 @@ public final class AlertmanagerFile {
                                                 network,
                                                 base,
                                                 document.expanded(),
-                                                bound,
-                                                externalUrl))));
+                                                wording))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

@@ -13,7 +13,6 @@ import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
-import tocsin.template.Templates;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -38,22 +37,19 @@ public final class FragmentReader {
     private final Network network;
     private final Path folder;
     private final YamlNode base;
-    private final OnCallTemplates baseTemplates;
-    private final String externalUrl;
+    private final TemplateWording baseWording;
 
     FragmentReader(
             MatcherParser matchers,
             Network network,
             Path folder,
             YamlNode base,
-            OnCallTemplates baseTemplates,
-            String externalUrl) {
+            TemplateWording baseWording) {
         this.matchers = matchers;
         this.network = network;
         this.folder = folder;
         this.base = base;
-        this.baseTemplates = baseTemplates;
-        this.externalUrl = externalUrl;
+        this.baseWording = baseWording;
     }
 
     /// Parses a fragment. If it is invalid, problems are added and the result is empty.
@@ -110,7 +106,7 @@ public final class FragmentReader {
         String tenant = source.scope().flatMap(Scope::onlyValue).orElse("anonymous");
         return new TemplateReader(network.rules().clock())
                 .readUploaded(fields, templates, tenant)
-                .map(own -> wording(source, own))
+                .map(own -> OnCallTemplates.ofTeam(baseWording, source.prefix(), Optional.of(own)))
                 .flatMap(wording ->
                         read(
                                 source,
@@ -123,21 +119,16 @@ public final class FragmentReader {
     }
 
     private Optional<WithOnCall<RoutingFragment>> inheriting(Source source, Fields fields) {
-        TemplateWording baseWording = wording(source, baseTemplates.templates());
+        TemplateWording wording =
+                OnCallTemplates.ofTeam(baseWording, source.prefix(), Optional.empty());
         Fields server = Fields.of(base, new Problems());
         Fields withoutCredentials =
                 Fields.of(UntrustedFields.withoutCredentials(base), new Problems());
         var defaults =
                 new TeamDefaults(
-                        GlobalReader.read(server, folder, network(source), baseWording),
-                        GlobalReader.read(
-                                withoutCredentials, folder, network(source), baseWording));
-        return read(
-                source, fields, baseWording, new ReceiverReader(defaults::read, server), server);
-    }
-
-    private TemplateWording wording(Source source, Templates templates) {
-        return new TemplateWording(baseTemplates.within(source.prefix(), templates), externalUrl);
+                        GlobalReader.read(server, folder, network(source), wording),
+                        GlobalReader.read(withoutCredentials, folder, network(source), wording));
+        return read(source, fields, wording, new ReceiverReader(defaults::read, server), server);
     }
 
     /// What replaces the server's routing comes from an administrator.
@@ -159,11 +150,8 @@ public final class FragmentReader {
         Map<String, List<TimeInterval>> intervals = TimeIntervalReader.read(fields);
         List<Receiver> receivers = receiverReader.read(fields);
         List<InhibitRule> inhibitions = new InhibitReader(matchers).read(fields);
-        var routes =
-                new RouteReader(
-                        matchers,
-                        receivers.stream().map(Receiver::name).collect(Collectors.toSet()),
-                        intervals.keySet());
+        Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
+        var routes = new RouteReader(matchers, names, intervals.keySet());
         Optional<RouteSpec> route =
                 source.standalone()
                         ? routes.read(fields).map(Route::spec)
@@ -171,7 +159,7 @@ public final class FragmentReader {
         Optional<Duration> resolveTimeout =
                 source.standalone() ? Optional.of(resolveTimeout(withGlobal)) : Optional.empty();
         OnCallConfig onCall =
-                source.standalone() ? OnCallConfig.NONE : onCall(source, fields, receivers);
+                source.standalone() ? OnCallConfig.NONE : onCall(source, fields, names);
         fields.done(source.standalone() ? "an uploaded configuration" : "a team's routes");
         if (!fields.problems().isEmpty()) {
             return Optional.empty();
@@ -198,8 +186,31 @@ public final class FragmentReader {
                         onCall));
     }
 
-    private static OnCallConfig onCall(Source source, Fields top, List<Receiver> receivers) {
-        Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
+    /// Parses the `on_call` and `outbox` that are stored beside a standalone fragment.
+    ///
+    /// @param sections receives them, unless problems are added
+    public void readOnCall(
+            RoutingFragment routing,
+            String file,
+            String text,
+            Problems problems,
+            Consumer<Object> sections) {
+        var source = new Source(file, routing.source().prefix(), routing.source().scope(), false);
+        Set<String> names =
+                routing.receivers().stream()
+                        .map(each -> each.name().substring(source.prefix().length()))
+                        .collect(Collectors.toSet());
+        parse(text, source, problems)
+                .ifPresent(fields -> {
+                    OnCallConfig onCall = onCall(source, fields, names);
+                    fields.done("an on-call configuration");
+                    if (problems.isEmpty()) {
+                        sections.accept(onCall);
+                    }
+                });
+    }
+
+    private static OnCallConfig onCall(Source source, Fields top, Set<String> names) {
         OnCallReader reader = OnCallReader.ofTeam(top, source);
         reader.checkReceivers(names);
         return reader.config(OutboxReader.readTeam(top, reader, source.prefix(), names));

@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.integration.TemplateWording;
 import tocsin.template.TemplateData;
 import tocsin.template.TemplateException;
 import tocsin.template.Templates;
@@ -13,10 +14,21 @@ import java.util.function.Function;
 /// @param people who is on call for a schedule now; empty if it is unknown
 record OnCallTemplates(Templates templates, Function<String, Optional<List<String>>> people)
         implements Templates {
-    /// Templates that see only the schedules with a prefix, and name them without it.
-    OnCallTemplates within(String prefix, Templates own) {
-        return new OnCallTemplates(
-                own, name -> name.contains("/") ? Optional.empty() : people.apply(prefix + name));
+    /// The wording of a team, which sees only the schedules with its prefix and names them without
+    /// it.
+    ///
+    /// @param server as [AlertmanagerFile] has read it
+    /// @param own empty if the team has the server's templates
+    static TemplateWording ofTeam(TemplateWording server, String prefix, Optional<Templates> own) {
+        var base = (OnCallTemplates) server.templates();
+        return new TemplateWording(
+                new OnCallTemplates(
+                        own.orElse(base.templates),
+                        name ->
+                                name.contains("/")
+                                        ? Optional.empty()
+                                        : base.people.apply(prefix + name)),
+                server.externalUrl());
     }
 
     @Override

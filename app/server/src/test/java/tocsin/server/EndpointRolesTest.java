@@ -22,6 +22,7 @@ class EndpointRolesTest {
     private static final String NEEDED =
             """
             DELETE /api/tocsin/v1/acks/{fingerprint} editor
+            DELETE /api/tocsin/v1/config/on-call admin
             DELETE /api/tocsin/v1/outbox editor
             DELETE /api/tocsin/v1/outbox/{id} editor
             DELETE /api/tocsin/v1/recurring-silences/{name} editor
@@ -33,6 +34,9 @@ class EndpointRolesTest {
             DELETE /mimir/prometheus/config/v1/rules/{namespace}/{group} editor
             GET /api/tocsin/v1/config/alertmanager/diff admin
             GET /api/tocsin/v1/config/alertmanager/versions admin
+            GET /api/tocsin/v1/config/on-call admin
+            GET /api/tocsin/v1/config/on-call/diff admin
+            GET /api/tocsin/v1/config/on-call/versions admin
             GET /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             GET /api/tocsin/v1/template/data editor
             GET /mimir/api/v1/alerts admin
@@ -47,6 +51,7 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/acks editor
             POST /api/tocsin/v1/backup admin
             POST /api/tocsin/v1/config/alertmanager/rollback admin
+            POST /api/tocsin/v1/config/on-call/rollback admin
             POST /api/tocsin/v1/config/rules/rollback editor
             POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             POST /api/tocsin/v1/inbox editor
@@ -94,6 +99,7 @@ class EndpointRolesTest {
             POST /uploaded-config admin
             POST /v2/heartbeats/{name: .+}/ping sender
             POST /{page: graph|query} viewer
+            PUT /api/tocsin/v1/config/on-call admin
             PUT /api/tocsin/v1/heartbeats/{name: .+}/ping sender
             PUT /api/v1/admin/tsdb/clean_tombstones admin
             PUT /api/v1/admin/tsdb/delete_series admin

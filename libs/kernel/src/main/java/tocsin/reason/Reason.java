@@ -161,6 +161,8 @@ public enum Reason {
     NOT_DELIVERED("not delivered"),
     /// A phone rang, and nobody answered.
     NOT_ANSWERED("not answered"),
+    /// A schedule had nobody to notify, so its fallback got the notification.
+    NOBODY_ON_CALL("sent to the fallback of a schedule"),
     /// The receiver accepted the notification.
     SENT("sent"),
     /// The receiver accepted a resolved notification.

@@ -16,10 +16,12 @@ import tocsin.alert.Alert;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.http.Sink;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Shift;
+import tocsin.pipeline.Explanation;
 import tocsin.receipt.internal.Replies;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.simulation.PhoneProviders.Accepted;
@@ -381,6 +383,13 @@ final class OnCallOnMembersTest {
 
         assertThat(sent()).containsExactly("push lead");
         assertSentAt(0, flush, 1);
+        Fingerprint alert = Labels.of("alertname", "Down").fingerprint();
+        Explanation explanation =
+                ask(any(), member -> member.pipeline().explain(alert, List.of())).orElseThrow();
+        assertThat(explanation.reason().code()).isEqualTo("nobody-on-call");
+        assertThat(explanation.verdict())
+                .startsWith("Sent to lead")
+                .contains("nobody is on call for db");
     }
 
     @Test

@@ -235,6 +235,59 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, required: [id], properties: {id: {type: string}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/on-call:
+    put:
+      summary: Replace a tenant's on_call and outbox sections
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      requestBody: {required: true, content: {application/yaml: {schema: {type: string}, example: "on_call: {heartbeats: {nightly: {timeout: 25h}}}"}}}
+      responses:
+        "200": {description: OK}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: Get a tenant's on_call and outbox sections with their secrets
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      responses:
+        "200": {description: OK, content: {application/yaml: {}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    delete:
+      summary: Delete a tenant's on_call and outbox sections
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      responses:
+        "200": {description: OK}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/on-call/versions:
+    get:
+      summary: List the versions of the uploaded on-call configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigVersions"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/on-call/diff:
+    get:
+      summary: Compare two versions of the uploaded on-call configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      parameters:
+        - {name: from, in: query, description: "The old version; defaults to the one before the new", schema: {type: string}}
+        - {name: to, in: query, description: "The new version; defaults to the current one", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigDifference"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/on-call/rollback:
+    post:
+      summary: Restore a version of the uploaded on-call configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      parameters:
+        - {name: version, in: query, required: true, description: "The version to restore", schema: {type: string}}
+        - {name: base, in: query, description: "The version that must still be current, or the response is 409", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [id], properties: {id: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/cluster:
     get:
       summary: "Get members, clock skew and replication lag"

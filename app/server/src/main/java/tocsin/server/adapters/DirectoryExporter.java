@@ -52,16 +52,21 @@ public final class DirectoryExporter implements Exporter {
             return List.of(
                     "Cannot list the uploaded configuration in " + log + ": " + e.getMessage());
         }
-        return documents.stream()
-                .map(key ->
-                        key.isGroup()
-                                ? "Uploaded rule group "
-                                        + key
-                                        + " is not exported. Add it to Prometheus's rule files"
-                                : "Uploaded routes "
-                                        + key
-                                        + " are not exported. Add them to Alertmanager's"
-                                        + " configuration file")
-                .toList();
+        return documents.stream().map(DirectoryExporter::notExported).toList();
+    }
+
+    private static String notExported(DocumentKey key) {
+        if (key.isOnCall()) {
+            return "Uploaded schedules and escalations "
+                    + key
+                    + " are not exported. Alertmanager has none";
+        }
+        return key.isGroup()
+                ? "Uploaded rule group "
+                        + key
+                        + " is not exported. Add it to Prometheus's rule files"
+                : "Uploaded routes "
+                        + key
+                        + " are not exported. Add them to Alertmanager's configuration file";
     }
 }

@@ -77,7 +77,8 @@ record SubmittedRouting(PipelineConfig pipeline, OnCallConfig onCall, String pri
                                         true,
                                         text,
                                         like.templates(),
-                                        ""));
+                                        "",
+                                        like.onCall()));
         RoutingFragment submitted =
                 compiled.routing()
                         .orElseThrow(() -> new IllegalArgumentException(compiled.errors()));

@@ -39,6 +39,7 @@ import tocsin.server.api.configs.AlertmanagerConfigResource;
 import tocsin.server.api.configs.BuildInfoResource;
 import tocsin.server.api.configs.MimirErrors;
 import tocsin.server.api.configs.MimirMount;
+import tocsin.server.api.configs.OnCallConfigResource;
 import tocsin.server.api.configs.RuleGroupsResource;
 import tocsin.server.api.configs.TenantRulesResource;
 import tocsin.server.api.configs.VersionsResource;
@@ -249,6 +250,7 @@ record HttpRoutes(
                 new RuleGroupsResource(configs),
                 new AlertmanagerConfigResource(configs),
                 new TenantRulesResource(configs, member.rules()::groups, Parser::selector),
+                new OnCallConfigResource(configs),
                 new VersionsResource(configs));
     }
 

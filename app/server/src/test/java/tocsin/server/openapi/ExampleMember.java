@@ -124,6 +124,11 @@ final class ExampleMember implements AutoCloseable {
     void awaitExamples() throws Exception {
         await(API + "/outbox", "/0/id");
         post("/api/v2/silences", SILENCE);
+        upload();
+    }
+
+    /// Stores an Alertmanager configuration for the tenant.
+    void upload() throws Exception {
         send(ADMIN, "POST", "/mimir/api/v1/alerts", "", UPLOAD);
     }
 

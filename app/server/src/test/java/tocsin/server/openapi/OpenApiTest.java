@@ -95,6 +95,10 @@ class OpenApiTest {
                     operation.body().path("schema"),
                     operation.body().get("example"));
         }
+        if (operation.path().endsWith("/config/on-call")) {
+            // An earlier example has deleted the receivers that it needs.
+            member.upload();
+        }
         // A zero byte is an empty message in Snappy's format.
         String body =
                 operation.path().matches("/api/v1/(read|write)") ? "\0" : operation.exampleBody();

@@ -5,6 +5,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -113,10 +114,43 @@ public final class ConfigService {
                 .findFirst();
     }
 
+    /// An Alertmanager configuration and its on-call configuration are valid only together.
+    private TeamDocument document(DocumentKey key, Content content) {
+        if (key.isGroup()) {
+            return StoredDocuments.document(key, content, label());
+        }
+        if (!key.isOnCall()) {
+            return StoredDocuments.document(key, content, label())
+                    .withOnCall(
+                            store.history(DocumentKey.onCall(key.tenant()))
+                                    .content()
+                                    .map(Content::text)
+                                    .orElse(""));
+        }
+        if (key.tenant().equals(Tenant.DEFAULT)) {
+            throw ConfigException.invalid(
+                    "name a tenant in "
+                            + Tenant.HEADER
+                            + "; the server's own on_call belongs in tocsin.yml");
+        }
+        if (content.text().isBlank()) {
+            throw ConfigException.invalid("the document is empty");
+        }
+        DocumentKey routing = DocumentKey.alertmanager(key.tenant());
+        Content receivers =
+                history(routing)
+                        .content()
+                        .orElseThrow(() ->
+                                ConfigException.invalid(
+                                        "upload the tenant's Alertmanager configuration first,"
+                                                + " because it has the receivers"));
+        return StoredDocuments.document(routing, receivers, label()).withOnCall(content.text());
+    }
+
     /// Parses a document, and stores nothing.
     public CompiledDocument compile(DocumentKey key, Content content) {
         Upload.checkSize(content.bytes());
-        CompiledDocument compiled = teams.compile(StoredDocuments.document(key, content, label()));
+        CompiledDocument compiled = teams.compile(document(key, content));
         if (!compiled.isValid()) {
             throw ConfigException.invalid(compiled.errors());
         }

@@ -8,10 +8,12 @@ import tocsin.rules.RuleGroupSpec;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Names a stored rule group or, without a namespace, a tenant's Alertmanager configuration.
+/// Names a stored rule group or, without a namespace, a tenant's Alertmanager or on-call
+/// configuration.
 public record DocumentKey(Tenant tenant, String namespace, String group)
         implements Comparable<DocumentKey> {
     private static final int MAX_NAME_BYTES = 512;
+    private static final String ON_CALL = "on_call";
     private static final Comparator<DocumentKey> ORDER =
             Comparator.comparing((DocumentKey key) -> key.tenant().name())
                     .thenComparing(DocumentKey::namespace)
@@ -20,6 +22,11 @@ public record DocumentKey(Tenant tenant, String namespace, String group)
     /// The key of a tenant's Alertmanager configuration. It precedes the tenant's other keys.
     public static DocumentKey alertmanager(Tenant tenant) {
         return new DocumentKey(tenant, "", "");
+    }
+
+    /// The key of the sections `on_call` and `outbox` for a tenant's Alertmanager configuration.
+    public static DocumentKey onCall(Tenant tenant) {
+        return new DocumentKey(tenant, "", ON_CALL);
     }
 
     /// The key of a rule group.
@@ -66,6 +73,10 @@ public record DocumentKey(Tenant tenant, String namespace, String group)
         return !namespace.isEmpty();
     }
 
+    public boolean isOnCall() {
+        return !isGroup() && group.equals(ON_CALL);
+    }
+
     /// The `file` of a running group.
     public String file() {
         return tenant.filePrefix() + namespace;
@@ -74,8 +85,10 @@ public record DocumentKey(Tenant tenant, String namespace, String group)
     /// A unique name for messages.
     @Override
     public String toString() {
-        return tenant.filePrefix()
-                + (isGroup() ? escaped(namespace) + "/" + escaped(group) : "alertmanager_config");
+        if (isGroup()) {
+            return tenant.filePrefix() + escaped(namespace) + "/" + escaped(group);
+        }
+        return tenant.filePrefix() + (isOnCall() ? ON_CALL : "alertmanager_config");
     }
 
     private static String escaped(String name) {

@@ -7,17 +7,22 @@ import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Puts the stored documents in force, as the configuration of teams.
+/// Puts the stored documents in force, as the configuration of teams. An on-call configuration
+/// names receivers, so it is a part of its tenant's Alertmanager configuration, and rests without
+/// one.
 public final class StoredDocuments implements TeamSource {
     private final TeamConfigs teams;
     private final ReentrantLock lock = new ReentrantLock();
     private final SortedMap<DocumentKey, TeamDocument> documents = new TreeMap<>();
+    private final Map<DocumentKey, String> onCall = new HashMap<>();
     private String label;
     private @Nullable List<TeamDocument> listed;
 
@@ -54,9 +59,15 @@ public final class StoredDocuments implements TeamSource {
     private void changed(DocumentKey key, Optional<Content> content) {
         lock.lock();
         try {
-            content.ifPresentOrElse(
-                    present -> documents.put(key, document(key, present, label)),
-                    () -> documents.remove(key));
+            if (key.isOnCall()) {
+                onCall.compute(
+                        DocumentKey.alertmanager(key.tenant()),
+                        (_, _) -> content.map(Content::text).orElse(null));
+            } else {
+                content.ifPresentOrElse(
+                        present -> documents.put(key, document(key, present, label)),
+                        () -> documents.remove(key));
+            }
             listed = null;
         } finally {
             lock.unlock();
@@ -75,7 +86,12 @@ public final class StoredDocuments implements TeamSource {
                 listed = null;
             }
             if (listed == null) {
-                listed = List.copyOf(documents.values());
+                listed =
+                        documents.entrySet().stream()
+                                .map(each ->
+                                        each.getValue()
+                                                .withOnCall(onCall.getOrDefault(each.getKey(), "")))
+                                .toList();
             }
             return listed;
         } finally {

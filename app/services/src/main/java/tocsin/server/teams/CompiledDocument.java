@@ -111,9 +111,16 @@ public record CompiledDocument(
             case RULE_FILE, RULE_GROUP -> Optional.empty();
             case ROUTES, ROOT_ROUTES ->
                     fragments.readInheriting(source, document.text(), problems, sections);
-            case ALERTMANAGER ->
-                    fragments.read(
-                            source, document.text(), document.templates(), problems, sections);
+            case ALERTMANAGER -> {
+                Optional<RoutingFragment> routing =
+                        fragments.read(
+                                source, document.text(), document.templates(), problems, sections);
+                if (routing.isPresent() && !document.onCall().isEmpty()) {
+                    fragments.readOnCall(
+                            routing.get(), "on_call", document.onCall(), problems, sections);
+                }
+                yield routing;
+            }
         };
     }
 

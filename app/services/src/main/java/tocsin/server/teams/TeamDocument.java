@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param confined whether it reads and routes only what is in the owner's scope
 /// @param templates by name, for [Kind#ALERTMANAGER]
 /// @param error why its source could not produce the text; empty if it could
+/// @param onCall the sections `on_call` and `outbox` for [Kind#ALERTMANAGER]; empty for none
 public record TeamDocument(
         String id,
         Kind kind,
@@ -23,7 +24,8 @@ public record TeamDocument(
         boolean confined,
         String text,
         Map<String, String> templates,
-        String error) {
+        String error,
+        String onCall) {
     /// The format of the text.
     public enum Kind {
         /// A rule file.
@@ -45,6 +47,24 @@ public record TeamDocument(
         templates = Map.copyOf(templates);
     }
 
+    /// A document without separate sections `on_call` and `outbox`.
+    public TeamDocument(
+            String id,
+            Kind kind,
+            String name,
+            Optional<Scope> owner,
+            boolean confined,
+            String text,
+            Map<String, String> templates,
+            String error) {
+        this(id, kind, name, owner, confined, text, templates, error, "");
+    }
+
+    /// This document with other sections `on_call` and `outbox`.
+    public TeamDocument withOnCall(String other) {
+        return new TeamDocument(id, kind, name, owner, confined, text, templates, error, other);
+    }
+
     /// A text without templates, confined to its owner if it has one.
     public static TeamDocument of(
             String id, Kind kind, String name, Optional<Scope> owner, String text) {
@@ -53,7 +73,7 @@ public record TeamDocument(
 
     /// This document with another text, and without an error.
     TeamDocument withText(String other) {
-        return new TeamDocument(id, kind, name, owner, confined, other, templates, "");
+        return new TeamDocument(id, kind, name, owner, confined, other, templates, "", onCall);
     }
 
     /// What it may read and route; empty for everything.
@@ -61,9 +81,9 @@ public record TeamDocument(
         return owner.filter(_ -> confined);
     }
 
-    /// The size of the text and the templates.
+    /// The size of all its texts.
     public long bytes() {
-        return Stream.concat(Stream.of(text), templates.values().stream())
+        return Stream.concat(Stream.of(text, onCall), templates.values().stream())
                 .mapToLong(each -> each.getBytes(StandardCharsets.UTF_8).length)
                 .sum();
     }

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The versions of stored documents, their differences and rollback. Those of an Alertmanager
-/// configuration have secrets, so they need the role that may write it.
+/// The versions of stored documents, their differences and rollback. Those of an Alertmanager or
+/// on-call configuration have secrets, so they need the role that may write it.
 @Path("/api/tocsin/v1/config")
 @Scoped(Scoping.CONFINED)
 public final class VersionsResource {
@@ -86,6 +86,35 @@ public final class VersionsResource {
     public Response alertmanagerRollback(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
         return rollBack(alertmanager(headers), uri);
+    }
+
+    /// The versions of the on-call configuration, newest first.
+    @GET
+    @Path("on-call/versions")
+    @RequiresRole(Role.ADMIN)
+    public Response onCallVersions(@Context HttpHeaders headers) {
+        return versions(onCall(headers));
+    }
+
+    /// The difference between two versions of the on-call configuration.
+    @GET
+    @Path("on-call/diff")
+    @RequiresRole(Role.ADMIN)
+    public Response onCallDiff(@Context UriInfo uri, @Context HttpHeaders headers) {
+        return diff(onCall(headers), uri);
+    }
+
+    /// Restores a version of the on-call configuration.
+    @POST
+    @Path("on-call/rollback")
+    @RequiresRole(Role.ADMIN)
+    public Response onCallRollback(@Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return rollBack(onCall(headers), uri);
+    }
+
+    private DocumentKey onCall(HttpHeaders headers) {
+        return DocumentKey.onCall(Requests.tenant(configs, headers));
     }
 
     private DocumentKey group(UriInfo uri, HttpHeaders headers) {

@@ -67,6 +67,7 @@ public record Configuration(
                                 each.document().name()
                                         + each.document().scope()
                                         + each.document().text()
+                                        + each.document().onCall()
                                         + new TreeMap<>(each.document().templates()))
                         .collect(Collectors.joining());
         OnCallConfig all =
