@@ -109,13 +109,19 @@ public final class Paging {
                             new Page.Unknown(schedule.name(), name)));
             return;
         }
-        Optional<Instant> refusedAt = Optional.empty();
+        Optional<Page> previous = Optional.empty();
         for (Person.Contact contact : person.get().contacts()) {
-            Instant first = refusedAt.orElse(reached.plus(contact.after()));
-            pages.add(new Page(contact.receiver(), first, contact.every().or(() -> every), cause));
-            refusedAt =
-                    Optional.of(first)
-                            .filter(at -> !at.isAfter(now) && refuses.test(contact.receiver(), at));
+            Instant first =
+                    previous.filter(this::isRefused)
+                            .map(Page::first)
+                            .orElse(reached.plus(contact.after()));
+            var page = new Page(contact.receiver(), first, contact.every().or(() -> every), cause);
+            pages.add(page);
+            previous = Optional.of(page);
         }
+    }
+
+    private boolean isRefused(Page page) {
+        return !page.first().isAfter(now) && refuses.test(page.receiver(), page.first());
     }
 }
