@@ -106,7 +106,7 @@ public final class FragmentReader {
         String tenant = source.scope().flatMap(Scope::onlyValue).orElse("anonymous");
         return new TemplateReader(network.rules().clock())
                 .readUploaded(fields, templates, tenant)
-                .map(own -> new TemplateWording(own, baseWording.externalUrl()))
+                .map(own -> OnCallTemplates.ofTeam(baseWording, source.prefix(), Optional.of(own)))
                 .flatMap(wording ->
                         read(
                                 source,
@@ -119,16 +119,16 @@ public final class FragmentReader {
     }
 
     private Optional<WithOnCall<RoutingFragment>> inheriting(Source source, Fields fields) {
+        TemplateWording wording =
+                OnCallTemplates.ofTeam(baseWording, source.prefix(), Optional.empty());
         Fields server = Fields.of(base, new Problems());
         Fields withoutCredentials =
                 Fields.of(UntrustedFields.withoutCredentials(base), new Problems());
         var defaults =
                 new TeamDefaults(
-                        GlobalReader.read(server, folder, network(source), baseWording),
-                        GlobalReader.read(
-                                withoutCredentials, folder, network(source), baseWording));
-        return read(
-                source, fields, baseWording, new ReceiverReader(defaults::read, server), server);
+                        GlobalReader.read(server, folder, network(source), wording),
+                        GlobalReader.read(withoutCredentials, folder, network(source), wording));
+        return read(source, fields, wording, new ReceiverReader(defaults::read, server), server);
     }
 
     /// What replaces the server's routing comes from an administrator.
@@ -150,11 +150,8 @@ public final class FragmentReader {
         Map<String, List<TimeInterval>> intervals = TimeIntervalReader.read(fields);
         List<Receiver> receivers = receiverReader.read(fields);
         List<InhibitRule> inhibitions = new InhibitReader(matchers).read(fields);
-        var routes =
-                new RouteReader(
-                        matchers,
-                        receivers.stream().map(Receiver::name).collect(Collectors.toSet()),
-                        intervals.keySet());
+        Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
+        var routes = new RouteReader(matchers, names, intervals.keySet());
         Optional<RouteSpec> route =
                 source.standalone()
                         ? routes.read(fields).map(Route::spec)
@@ -162,7 +159,7 @@ public final class FragmentReader {
         Optional<Duration> resolveTimeout =
                 source.standalone() ? Optional.of(resolveTimeout(withGlobal)) : Optional.empty();
         OnCallConfig onCall =
-                source.standalone() ? OnCallConfig.NONE : onCall(source, fields, receivers);
+                source.standalone() ? OnCallConfig.NONE : onCall(source, fields, names);
         fields.done(source.standalone() ? "an uploaded configuration" : "a team's routes");
         if (!fields.problems().isEmpty()) {
             return Optional.empty();
@@ -189,8 +186,31 @@ public final class FragmentReader {
                         onCall));
     }
 
-    private static OnCallConfig onCall(Source source, Fields top, List<Receiver> receivers) {
-        Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
+    /// Parses the `on_call` and `outbox` that are stored beside a standalone fragment.
+    ///
+    /// @param sections receives them, unless problems are added
+    public void readOnCall(
+            RoutingFragment routing,
+            String file,
+            String text,
+            Problems problems,
+            Consumer<Object> sections) {
+        var source = new Source(file, routing.source().prefix(), routing.source().scope(), false);
+        Set<String> names =
+                routing.receivers().stream()
+                        .map(each -> each.name().substring(source.prefix().length()))
+                        .collect(Collectors.toSet());
+        parse(text, source, problems)
+                .ifPresent(fields -> {
+                    OnCallConfig onCall = onCall(source, fields, names);
+                    fields.done("an on-call configuration");
+                    if (problems.isEmpty()) {
+                        sections.accept(onCall);
+                    }
+                });
+    }
+
+    private static OnCallConfig onCall(Source source, Fields top, Set<String> names) {
         OnCallReader reader = OnCallReader.ofTeam(top, source);
         reader.checkReceivers(names);
         return reader.config(OutboxReader.readTeam(top, reader, source.prefix(), names));
