@@ -80,6 +80,7 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// Starts flushing. Overdue groups are flushed at once.
     public void open() {
+        List.copyOf(groups.values()).forEach(this::regroup);
         open = true;
         groups.values().forEach(this::arm);
         missed.forEach(id -> {
@@ -146,7 +147,7 @@ public final class Dispatcher implements AlertStore.Listener {
         return id.route().equals(route.key())
                 && id.receiver().equals(route.receiver())
                 && id.ordinal() == route.ordinal()
-                && route.groupBy().of(id.labels()).equals(id.labels());
+                && route.possibleGroups(id.labels()).contains(id.labels());
     }
 
     @Override
@@ -172,7 +173,10 @@ public final class Dispatcher implements AlertStore.Listener {
         Alert alert = tracked.alert();
         boolean homeless = false;
         for (Route route : tree.match(alert.labels())) {
-            Labels labels = route.groupBy().of(alert.labels());
+            Labels labels = parts.notifications().groupLabels(route, alert);
+            if (route.separatesTenants()) {
+                leaveOtherGroup(route, alert, labels);
+            }
             GroupKey id = GroupKey.of(route, labels);
             Group group = groups.get(id);
             if (alert.isResolved(now)
@@ -195,6 +199,34 @@ public final class Dispatcher implements AlertStore.Listener {
             }
         }
         tracked.homeless(homeless);
+    }
+
+    private void leaveOtherGroup(Route route, Alert alert, Labels joining) {
+        for (Labels labels : route.possibleGroups(alert.labels())) {
+            Group other = labels.equals(joining) ? null : groups.get(GroupKey.of(route, labels));
+            if (other != null && other.remove(alert.fingerprint()) && other.isEmpty()) {
+                end(other);
+                parts.notifications().forget(other.key(), route.receiver());
+            }
+        }
+    }
+
+    /// Moves firing alerts between a shared group and their tenant's own. The choice depends on the
+    /// notification log and on the peers, which may have changed since the alerts arrived.
+    private void regroup(Group group) {
+        if (!group.route().separatesTenants()) {
+            return;
+        }
+        for (Alert alert : group.alerts()) {
+            Tracked known = parts.alerts().tracked(alert.fingerprint());
+            if (known != null
+                    && !alert.isResolved(parts.loop().now())
+                    && !parts.notifications()
+                            .groupLabels(group.route(), alert)
+                            .equals(group.labels())) {
+                place(known, false, PreReloadState.NOTHING);
+            }
+        }
     }
 
     /// A resolved alert that was just posted joins its group, as in Alertmanager. A recovered or
@@ -329,6 +361,7 @@ public final class Dispatcher implements AlertStore.Listener {
     }
 
     private void flush(Group group, Instant nominal) {
+        regroup(group);
         if (group.isEmpty()) {
             return;
         }
@@ -392,6 +425,11 @@ public final class Dispatcher implements AlertStore.Listener {
     public Optional<Snapshot> group(Route route, Labels groupLabels) {
         return Optional.ofNullable(groups.get(GroupKey.of(route, groupLabels)))
                 .map(group -> snapshot(group, group.alerts()));
+    }
+
+    /// The group that an alert belongs to on a route, if it exists.
+    public Optional<Snapshot> groupOf(Route route, Alert alert) {
+        return group(route, parts.notifications().groupLabels(route, alert));
     }
 
     private static Snapshot snapshot(Group group, List<Alert> alerts) {

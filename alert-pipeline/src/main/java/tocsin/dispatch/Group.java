@@ -86,6 +86,16 @@ final class Group {
         return alerts.put(alert) == null;
     }
 
+    /// Removes an alert, and returns whether it was there.
+    boolean remove(Fingerprint alert) {
+        boolean had = has(alert);
+        if (had) {
+            alerts.remove(alert);
+            expired.remove(alert);
+        }
+        return had;
+    }
+
     void state(GroupState newState) {
         state = newState;
     }

@@ -55,6 +55,11 @@ public record LogEntry(
         return awaited;
     }
 
+    /// Whether [#awaited] has an alert.
+    public boolean awaits(Fingerprint alert) {
+        return firing.contains(alert) != needsResolution.contains(alert);
+    }
+
     /// The firing alerts that count as notified.
     public Set<Fingerprint> notified() {
         return without(firing, needsResolution);

@@ -10,6 +10,7 @@ import tocsin.history.Recorder;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentKey;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.InheritedLog;
 import tocsin.nflog.LogEntry;
@@ -48,6 +49,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -259,6 +261,22 @@ public final class Notifications {
     /// Sets the notifications that count as already sent.
     public void inherit(InheritedLog log) {
         inherited = log;
+        targets.groups().inherit(log);
+    }
+
+    /// Sets the test of whether every live member gives tenants their own groups.
+    public void tenantGroupsWhen(BooleanSupplier formedByAll) {
+        targets.groups().formedByAll(formedByAll);
+    }
+
+    /// The labels of an alert's group on a route.
+    public Labels groupLabels(Route route, Alert alert) {
+        return targets.groups().labelsOf(route, alert);
+    }
+
+    /// The key of an alert's group on a route.
+    public String groupKey(Route route, Alert alert) {
+        return route.groupKey(groupLabels(route, alert));
     }
 
     /// Limits the notifications of each team from now on.

@@ -29,6 +29,7 @@ final class TargetResolver {
     private static final Duration MAX_REFRESH = Duration.ofHours(1);
 
     private final DeliveryStore store;
+    private final TenantGroups groups;
     private final Function<LogKey, Optional<Instant>> pendingSince;
     private Notifications.Rules rules =
             new Notifications.Rules(
@@ -38,7 +39,12 @@ final class TargetResolver {
     /// @param pendingSince since when a notification has been waiting, if one is
     TargetResolver(DeliveryStore store, Function<LogKey, Optional<Instant>> pendingSince) {
         this.store = store;
+        this.groups = new TenantGroups(store, this::all);
         this.pendingSince = pendingSince;
+    }
+
+    TenantGroups groups() {
+        return groups;
     }
 
     Notifications.Rules rules() {
@@ -267,7 +273,7 @@ final class TargetResolver {
         return tree.map(root -> root.match(alert.labels())).orElse(List.of()).stream()
                 .filter(route ->
                         reaches(route, key)
-                                && route.groupKey(route.groupBy().of(alert.labels()))
+                                && route.groupKey(groups.labelsOf(route, alert))
                                         .equals(key.group()))
                 .toList();
     }

@@ -294,7 +294,8 @@ public final class AlertPipeline {
                                         config.route(),
                                         config.receivers(),
                                         config.inhibitRules(),
-                                        List.of(calendar.activeTimes(), calendar.muteTimes()))),
+                                        List.of(calendar.activeTimes(), calendar.muteTimes()),
+                                        notifications::groupKey)),
                 alert -> observeSource(inhibitor, alert),
                 registry);
     }
@@ -481,7 +482,7 @@ public final class AlertPipeline {
         return config.route().match(alert.labels()).stream()
                 .anyMatch(route ->
                         notifications.isOwed(
-                                route.groupKey(route.groupBy().of(alert.labels())),
+                                notifications.groupKey(route, alert),
                                 route.receiver(),
                                 alert.fingerprint()));
     }
@@ -528,7 +529,7 @@ public final class AlertPipeline {
             return;
         }
         for (Route route : config.route().match(alert.labels())) {
-            String group = route.groupKey(route.groupBy().of(alert.labels()));
+            String group = notifications.groupKey(route, alert);
             if (!notifications.isOwed(group, route.receiver(), id)) {
                 loop.after(route.groupWait(), () -> dispatcher.revive(Set.of(group), List.of()));
             }

@@ -129,7 +129,7 @@ final class Explainer {
     }
 
     private Explanation.Way route(Route route) {
-        Labels labels = route.groupBy().of(alert.labels());
+        Labels labels = sources.notifications().groupLabels(route, alert);
         Optional<Dispatcher.Snapshot> snapshot = sources.dispatcher().group(route, labels);
         Optional<Instant> nextFlush = snapshot.map(found -> found.state().nextFlush());
         boolean isMember =

@@ -66,6 +66,18 @@ public record PipelineConfig(
                 route, receivers, inhibitRules, timeIntervals, resolveTimeout, routeLabels, terms);
     }
 
+    /// A copy in which the tenants that a label names have groups of their own.
+    public PipelineConfig withTenants(String label) {
+        return new PipelineConfig(
+                route.withTenants(label),
+                receivers,
+                inhibitRules,
+                timeIntervals,
+                resolveTimeout,
+                routeLabels,
+                outbox);
+    }
+
     /// A copy with other receivers, such as the same ones with other notifiers.
     public PipelineConfig withReceivers(List<Receiver> others) {
         return new PipelineConfig(

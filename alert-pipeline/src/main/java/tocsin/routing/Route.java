@@ -1,6 +1,7 @@
 package tocsin.routing;
 
 import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
@@ -37,13 +38,18 @@ public final class Route {
     private final List<String> activeTimeIntervals;
     private final Map<String, String> labels;
     private final List<Route> children;
+    private final Optional<String> tenantLabel;
 
     /// Builds the tree from its configuration.
     ///
     /// @throws IllegalArgumentException with Alertmanager's message, if it is invalid
     public static Route tree(RouteSpec root) {
+        return tree(root, Optional.empty());
+    }
+
+    private static Route tree(RouteSpec root, Optional<String> tenantLabel) {
         checkRoot(root);
-        return new Route(root, Optional.empty(), 0, new HashMap<>());
+        return new Route(root, Optional.empty(), 0, new HashMap<>(), tenantLabel);
     }
 
     private static void checkRoot(RouteSpec root) {
@@ -64,7 +70,13 @@ public final class Route {
         }
     }
 
-    private Route(RouteSpec spec, Optional<Route> parent, int index, Map<String, Integer> seen) {
+    private Route(
+            RouteSpec spec,
+            Optional<Route> parent,
+            int index,
+            Map<String, Integer> seen,
+            Optional<String> tenantLabel) {
+        this.tenantLabel = tenantLabel.filter(label -> !hasOneValue(spec, label));
         this.matchers = spec.matchers().stream().sorted(MatcherText.ORDER).toList();
         String text = MatcherText.of(matchers);
         this.key = parent.map(p -> p.key + "/" + text).orElse(text);
@@ -92,9 +104,14 @@ public final class Route {
         this.labels = Map.copyOf(all);
         var below = new ArrayList<Route>(spec.children().size());
         for (RouteSpec child : spec.children()) {
-            below.add(new Route(child, Optional.of(this), below.size(), seen));
+            below.add(new Route(child, Optional.of(this), below.size(), seen, this.tenantLabel));
         }
         this.children = List.copyOf(below);
+    }
+
+    private static boolean hasOneValue(RouteSpec spec, String label) {
+        return spec.matchers().stream()
+                .anyMatch(each -> each.type() == MatchType.EQUAL && each.name().equals(label));
     }
 
     /// The routes that an alert matches, depth first. The search stops at the first matching child
@@ -159,7 +176,35 @@ public final class Route {
                         muteTimeIntervals,
                         activeTimeIntervals,
                         labels,
-                        Stream.concat(routes.stream(), root.children().stream()).toList()));
+                        Stream.concat(routes.stream(), root.children().stream()).toList()),
+                tenantLabel);
+    }
+
+    /// This tree with groups of their own for the tenants that a label names. Routes that match
+    /// only one tenant keep their groups.
+    public Route withTenants(String label) {
+        return tree(spec(), Optional.of(label));
+    }
+
+    /// Whether alerts of several tenants can reach this route, and are grouped apart.
+    public boolean separatesTenants() {
+        return tenantLabel.isPresent();
+    }
+
+    /// The labels of the groups that an alert can be in: those of `group_by` and then, if they
+    /// differ, those of its tenant's own group.
+    public List<Labels> possibleGroups(Labels alert) {
+        Labels shared = groupBy.of(alert);
+        return tenantLabel.isPresent()
+                        && alert.has(tenantLabel.get())
+                        && !shared.has(tenantLabel.get())
+                ? List.of(shared, shared.with(tenantLabel.get(), alert.get(tenantLabel.get())))
+                : List.of(shared);
+    }
+
+    /// The keys of the [#possibleGroups].
+    public List<String> possibleKeys(Labels alert) {
+        return possibleGroups(alert).stream().map(this::groupKey).toList();
     }
 
     /// The group key in Alertmanager's format: `{}/{team="x"}:{alertname="y"}`.

@@ -99,8 +99,17 @@ public final class AlertmanagerFile {
 
         /// Returns a copy with the delivery policies of `tocsin.yml`.
         public Read with(OutboxTerms terms) {
+            return with(pipeline.with(terms));
+        }
+
+        /// Returns a copy in which the tenants that a label names have groups of their own.
+        public Read withTenants(String label) {
+            return with(pipeline.withTenants(label));
+        }
+
+        private Read with(PipelineConfig other) {
             return new Read(
-                    pipeline.with(terms),
+                    other,
                     printed,
                     warnings,
                     wording,

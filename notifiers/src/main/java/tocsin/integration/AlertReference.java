@@ -126,7 +126,7 @@ public sealed interface AlertReference {
         @Override
         public boolean matches(Labels alert, Route routes) {
             return routes.match(alert).stream()
-                    .map(route -> route.groupKey(route.groupBy().of(alert)))
+                    .flatMap(route -> route.possibleKeys(alert).stream())
                     .map(Sha256::hex)
                     .anyMatch(keyHash::equals);
         }

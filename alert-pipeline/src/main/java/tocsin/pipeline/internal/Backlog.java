@@ -319,7 +319,7 @@ public final class Backlog implements AlertStore.Listener {
             Alert alert = parts.alerts().get(id);
             if (alert != null && needsFlush(alert)) {
                 parts.routing().get().routes(alert).stream()
-                        .map(route -> BacklogRouting.groupKey(route, alert))
+                        .map(route -> parts.notifications().groupKey(route, alert))
                         .forEach(groups::add);
             }
         }

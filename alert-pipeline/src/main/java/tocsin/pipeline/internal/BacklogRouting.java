@@ -8,6 +8,7 @@ import tocsin.notify.Receiver;
 import tocsin.routing.Route;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// The part of the configuration that decides about missed incidents.
@@ -17,18 +18,15 @@ public record BacklogRouting(
         Route tree,
         List<Receiver> receivers,
         List<InhibitRule> inhibitRules,
-        List<MuteStage> timeIntervals) {
+        List<MuteStage> timeIntervals,
+        BiFunction<Route, Alert, String> groupKeys) {
     List<Route> routes(Alert alert) {
         return tree.match(alert.labels());
     }
 
-    static String groupKey(Route route, Alert alert) {
-        return route.groupKey(route.groupBy().of(alert.labels()));
-    }
-
     /// The integrations that a route notifies of an alert.
     Stream<LogKey> keys(Route route, Alert alert) {
-        String group = groupKey(route, alert);
+        String group = groupKeys.apply(route, alert);
         return receivers.stream()
                 .filter(receiver -> receiver.name().equals(route.receiver()))
                 .flatMap(receiver -> receiver.integrations().stream())

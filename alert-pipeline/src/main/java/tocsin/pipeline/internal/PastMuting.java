@@ -93,7 +93,7 @@ final class PastMuting {
             return ofNewGroup;
         }
         return dispatcher
-                .group(route, route.groupBy().of(incident.labels()))
+                .groupOf(route, incident)
                 .filter(group -> group.alerts().stream().anyMatch(each -> firesAt(each, start)))
                 .map(group -> group.state().nextFlush())
                 .map(next -> {

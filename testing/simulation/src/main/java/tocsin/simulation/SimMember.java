@@ -4,7 +4,6 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 
 import tocsin.alert.Alert;
-import tocsin.config.Scopes;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.promql.source.SourceException;
@@ -50,10 +49,7 @@ final class SimMember {
                 call(() -> {
                     var config =
                             new ActiveConfiguration(
-                                    setup.configuration,
-                                    Scopes.DEFAULT,
-                                    settings,
-                                    environment.clock());
+                                    setup.configuration, settings, environment.clock());
                     Member started = Member.open(settings, environment, config);
                     started.start(setup.storages, () -> {});
                     return started;

@@ -71,6 +71,9 @@ final class SimSetup {
     /// The members that have no protocol capabilities, like release 0.1.0.
     Set<String> legacy = Set.of();
 
+    /// Whether a member has the flag `--web.enable-config-api`.
+    boolean hasTenants;
+
     Duration peerTimeout = ClusterTiming.DEFAULT.peerTimeout();
     Optional<ReplicationSettings> replication =
             Optional.of(ReplicationSettings.withCopyRate(32 << 20));
@@ -141,6 +144,7 @@ final class SimSetup {
                         pipeline.maxGroups(),
                         pipeline.maxSilences(),
                         pipeline.maxSilenceBytes()),
-                false);
+                false,
+                hasTenants);
     }
 }

@@ -36,9 +36,7 @@ record SubmittedRouting(PipelineConfig pipeline, OnCallConfig onCall, String pri
                                 each.source().scope().isPresent() || !each.source().standalone())
                         .toList();
         return new SubmittedRouting(
-                file.withFragments(teams, config.scopes()).pipeline(),
-                config.current().onCall(),
-                file.printed());
+                config.join(file, teams).pipeline(), config.current().onCall(), file.printed());
     }
 
     private static SubmittedRouting ofTeam(
@@ -89,7 +87,7 @@ record SubmittedRouting(PipelineConfig pipeline, OnCallConfig onCall, String pri
                                 Stream.of(submitted))
                         .toList();
         return new SubmittedRouting(
-                config.serverRouting().withFragments(fragments, config.scopes()).pipeline(),
+                config.join(config.serverRouting(), fragments).pipeline(),
                 config.serverOnCall().with(List.of(compiled.onCall())),
                 submitted.printed());
     }

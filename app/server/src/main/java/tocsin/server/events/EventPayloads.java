@@ -37,8 +37,7 @@ final class EventPayloads {
         return new ProtoMessage().message(1, "alert", alert(alert, now));
     }
 
-    static ProtoMessage inGroup(Alert alert, Route route, Instant now) {
-        Labels labels = route.groupBy().of(alert.labels());
+    static ProtoMessage inGroup(Alert alert, Route route, Labels labels, Instant now) {
         return new ProtoMessage()
                 .message(1, "alert", grouped(alert, now))
                 .message(

@@ -61,7 +61,7 @@ public final class EventRecorder implements AutoCloseable {
     public void observe(Event event, AlertPipeline pipeline) {
         Stream<AlertView> alerts =
                 event.alerts().stream().flatMap(id -> pipeline.views().alert(id).stream());
-        Route root = pipeline.config().route();
+
         switch (event.kind()) {
             case RECEIVED ->
                     alerts.forEach(view ->
@@ -69,29 +69,30 @@ public final class EventRecorder implements AutoCloseable {
                                     EventType.ALERT_CREATED,
                                     () -> EventPayloads.created(view.alert(), event.at())));
             case GROUPED ->
-                    alerts.forEach(
-                            view -> inGroups(EventType.ALERT_GROUPED, view.alert(), event, root));
+                    alerts.forEach(view ->
+                            inGroups(EventType.ALERT_GROUPED, view.alert(), event, pipeline));
             case RESOLVED, EXPIRED ->
-                    alerts.forEach(
-                            view -> inGroups(EventType.ALERT_RESOLVED, view.alert(), event, root));
+                    alerts.forEach(view ->
+                            inGroups(EventType.ALERT_RESOLVED, view.alert(), event, pipeline));
             case SILENCED -> alerts.forEach(view -> silenced(view, pipeline));
             case INHIBITED -> alerts.forEach(view -> inhibited(view, pipeline));
             default -> {}
         }
     }
 
-    private void inGroups(EventType type, Alert alert, Event event, Route root) {
-        for (Route route : root.match(alert.labels())) {
+    private void inGroups(EventType type, Alert alert, Event event, AlertPipeline pipeline) {
+        for (Route route : pipeline.config().route().match(alert.labels())) {
             if (event.group().isEmpty()
                     || isRouteOf(route, alert, event.group(), event.receiver())) {
-                writer.record(type, () -> EventPayloads.inGroup(alert, route, event.at()));
+                Labels group = pipeline.notifications().groupLabels(route, alert);
+                writer.record(type, () -> EventPayloads.inGroup(alert, route, group, event.at()));
             }
         }
     }
 
     private static boolean isRouteOf(Route route, Alert alert, String group, String receiver) {
         return route.receiver().equals(receiver)
-                && route.groupKey(route.groupBy().of(alert.labels())).equals(group);
+                && route.possibleKeys(alert.labels()).contains(group);
     }
 
     private void silenced(AlertView view, AlertPipeline pipeline) {

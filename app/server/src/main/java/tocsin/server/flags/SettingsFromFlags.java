@@ -27,7 +27,8 @@ public final class SettingsFromFlags {
                 ingestion(options),
                 options.query(),
                 pipeline(options, memory),
-                options.shadow().enabled());
+                options.shadow().enabled(),
+                options.web().configApi());
     }
 
     private static StoreSettings store(Options.Storage storage) {

@@ -4,7 +4,6 @@ import com.codahale.metrics.health.HealthCheckRegistry;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.Scopes;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
@@ -80,9 +79,8 @@ public final class Assembly {
         var reader = new ConfigReader(options, external, network, process);
         Configuration first = reader.readFirst();
         reader.accepted(first);
-        Scopes implied =
-                options.web().configApi() ? Scopes.implied(Scopes.DEFAULT.label()) : Scopes.DEFAULT;
-        var config = new ActiveConfiguration(first, implied, settings, InstantSource.system());
+
+        var config = new ActiveConfiguration(first, settings, InstantSource.system());
         security.watchScopes(config::rolesHaveScopes);
         lifecycle.opened("kubernetes", DirectoryWatch.open(options.kubernetes(), config.teams()));
 

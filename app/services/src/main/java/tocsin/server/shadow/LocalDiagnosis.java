@@ -78,7 +78,7 @@ record LocalDiagnosis(AlertPipeline pipeline, GroupNotification copy, Instant no
     private Optional<String> routingProblem(Labels labels) {
         var targets = new StringJoiner(", ");
         for (Route route : pipeline.config().route().match(labels)) {
-            String key = route.groupKey(route.groupBy().of(labels));
+            String key = route.groupKey(route.possibleGroups(labels).getLast());
             if (route.receiver().equals(copy.receiver()) && key.equals(copy.groupKey())) {
                 return Optional.empty();
             }

@@ -81,6 +81,7 @@ public final class PipelinePart {
                                 new AlertPipeline(
                                         parts, settings.pipeline(), first, environment.registry()))
                         .join();
+        loop.surely(() -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
         environment.opened("notifications", () -> leave(mesh, environment));
         outputs.attach(loop, pipeline);
         migration = new MigrationPart(settings, files, loop, pipeline, mesh, modes, environment);

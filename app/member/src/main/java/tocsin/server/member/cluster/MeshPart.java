@@ -39,6 +39,8 @@ import java.util.function.IntSupplier;
 public final class MeshPart {
     private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
     private static final String SCOPES = "scopes";
+    private static final String TENANT_GROUPS = "tenant-groups";
+    private static final String GROUP_KEYS = "paused-and-source-tenants";
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
@@ -53,6 +55,8 @@ public final class MeshPart {
     private final MapLogs logs;
     private final Mesh mesh;
     private final PeersLacking withoutScopes;
+    private final PeersLacking withoutTenantGroups;
+    private final PeersLacking withoutGroupKeys;
     private volatile boolean settled;
 
     private MeshPart(
@@ -66,8 +70,13 @@ public final class MeshPart {
                 environment.opened(
                         "mesh",
                         new Mesh(links, logs, MeshTiming.defaults(), environment.registry()));
-        withoutScopes =
-                new PeersLacking(peer -> links.supports(peer, SCOPES), connection::isConnected);
+        withoutScopes = lacking(SCOPES);
+        withoutTenantGroups = lacking(TENANT_GROUPS);
+        withoutGroupKeys = lacking(GROUP_KEYS);
+    }
+
+    private PeersLacking lacking(String capability) {
+        return new PeersLacking(peer -> links.supports(peer, capability), connection::isConnected);
     }
 
     /// Joins the cluster, unless clustering is off.
@@ -80,7 +89,14 @@ public final class MeshPart {
     private static Set<String> capabilities(MemberSettings settings) {
         var capabilities =
                 new HashSet<String>(
-                        Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY, SCOPES));
+                        Set.of(
+                                Mesh.CONFLICT_REPLIES,
+                                HistoryReplication.CAPABILITY,
+                                SCOPES,
+                                GROUP_KEYS));
+        if (settings.hasTenants()) {
+            capabilities.add(TENANT_GROUPS);
+        }
         capabilities.addAll(MemberModes.capabilities(settings.shadowMode()));
         if (settings.ingestion().replication().isPresent()) {
             capabilities.add(SampleReplication.CAPABILITY);
@@ -155,7 +171,21 @@ public final class MeshPart {
 
     /// The live peers whose release does not know scopes.
     public List<String> peersWithoutScopes() {
-        return withoutScopes.among(links.peers().stream().map(Links.Peer::name).toList());
+        return withoutScopes.among(peerNames());
+    }
+
+    /// The live peers whose release rejects a rule group with `paused` or `source_tenants`.
+    public List<String> peersWithoutGroupKeys() {
+        return withoutGroupKeys.among(peerNames());
+    }
+
+    /// Whether every live peer gives tenants their own groups.
+    public boolean peersFormTenantGroups() {
+        return withoutTenantGroups.among(peerNames()).isEmpty();
+    }
+
+    private List<String> peerNames() {
+        return links.peers().stream().map(Links.Peer::name).toList();
     }
 
     /// The maps that members share.

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
@@ -28,6 +29,7 @@ public final class ActiveConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveConfiguration.class);
 
     private final TeamConfigs teams;
+    private final boolean hasTenants;
 
     /// Stands for a missing section `scopes`, once anything has a scope.
     private volatile Scopes implied;
@@ -38,11 +40,9 @@ public final class ActiveConfiguration {
     private volatile Configuration current;
 
     /// Puts a first configuration in force.
-    ///
-    /// @param implied the scopes to assume while `tocsin.yml` has none
-    public ActiveConfiguration(
-            Configuration first, Scopes implied, MemberSettings settings, InstantSource clock) {
-        this.implied = implied;
+    public ActiveConfiguration(Configuration first, MemberSettings settings, InstantSource clock) {
+        hasTenants = settings.hasTenants();
+        implied = hasTenants ? Scopes.implied(Scopes.DEFAULT.label()) : Scopes.DEFAULT;
         files = first;
         current = first;
         ParserOptions syntax = settings.query().syntax();
@@ -99,8 +99,14 @@ public final class ActiveConfiguration {
                 each.document().scope().ifPresent(scope -> implied = Scopes.implied(scope.label()));
             }
         }
-        current = files.with(added, scopes());
+        current = files.with(added, join(files.routing(), added.fragments()));
         return current;
+    }
+
+    /// The routing that would be in force with these routes of teams.
+    public AlertmanagerFile.Read join(AlertmanagerFile.Read server, List<RoutingFragment> ofTeams) {
+        AlertmanagerFile.Read joined = server.withFragments(ofTeams, scopes());
+        return hasTenants ? joined.withTenants(scopes().label()) : joined;
     }
 
     /// Notes the label that scopes have in the web configuration. Its holders are teams, which must

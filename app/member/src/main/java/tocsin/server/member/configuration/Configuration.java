@@ -3,7 +3,6 @@ package tocsin.server.member.configuration;
 import com.google.common.hash.Hashing;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
 import tocsin.oncall.internal.OnCallConfig;
@@ -59,7 +58,9 @@ public record Configuration(
     }
 
     /// Adds the rules and routes of teams.
-    Configuration with(TeamConfigs.InForce teams, Scopes scopes) {
+    ///
+    /// @param merged the routing with that of these teams
+    Configuration with(TeamConfigs.InForce teams, AlertmanagerFile.Read merged) {
         String routes =
                 teams.documents().stream()
                         .filter(each -> each.routing().isPresent())
@@ -71,7 +72,7 @@ public record Configuration(
                         .collect(Collectors.joining());
         OnCallConfig all =
                 onCall.with(teams.documents().stream().map(CompiledDocument::onCall).toList());
-        AlertmanagerFile.Read merged = routing.withFragments(teams.fragments(), scopes);
+
         return new Configuration(
                 routes.isEmpty() ? hash : hash(hash + routes),
                 all.teamPolicies().isEmpty()

@@ -17,6 +17,7 @@ import java.util.Set;
 /// @param directory the data directory, which the caller has locked
 /// @param externalUrl where people reach this installation
 /// @param shadowMode whether notifications are compared with an Alertmanager's, and not sent
+/// @param hasTenants whether it serves the configuration API, whose tenants are grouped apart
 public record MemberSettings(
         Path directory,
         String externalUrl,
@@ -25,7 +26,8 @@ public record MemberSettings(
         Ingestion ingestion,
         Query query,
         PipelineSettings pipeline,
-        boolean shadowMode) {
+        boolean shadowMode,
+        boolean hasTenants) {
     /// How a member waits for its peers.
     ///
     /// @param peers as they were configured

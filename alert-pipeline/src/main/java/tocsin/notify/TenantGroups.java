@@ -1,0 +1,65 @@
+package tocsin.notify;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.nflog.Basis;
+import tocsin.nflog.InheritedLog;
+import tocsin.nflog.LogKey;
+import tocsin.routing.Route;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+
+/// Chooses between a tenant's own group and the group that `group_by` alone gives.
+///
+/// Another group key would page again, and open a second incident at the provider. So an alert
+/// stays in the group that has notified it until it resolves. Any other gets its tenant's own
+/// group, unless a live member forms no such groups and would notify it a second time. Members
+/// agree, because they decide from replicated state. Confined to the pipeline's loop.
+final class TenantGroups {
+    private final DeliveryStore store;
+    private final BiFunction<String, String, List<DeliveryTarget>> targets;
+    private BooleanSupplier formedByAll = () -> true;
+    private InheritedLog inherited = (_, _) -> Optional.empty();
+
+    /// @param targets gives those of a group key and a receiver
+    TenantGroups(DeliveryStore store, BiFunction<String, String, List<DeliveryTarget>> targets) {
+        this.store = store;
+        this.targets = targets;
+    }
+
+    void formedByAll(BooleanSupplier test) {
+        formedByAll = test;
+    }
+
+    void inherit(InheritedLog log) {
+        inherited = log;
+    }
+
+    Labels labelsOf(Route route, Alert alert) {
+        List<Labels> possible = route.possibleGroups(alert.labels());
+        if (possible.size() == 1) {
+            return possible.getFirst();
+        }
+        for (Labels group : possible) {
+            for (DeliveryTarget target : targets.apply(route.groupKey(group), route.receiver())) {
+                if (hasNotified(target.key(), alert)) {
+                    return group;
+                }
+            }
+        }
+        return formedByAll.getAsBoolean() ? possible.getLast() : possible.getFirst();
+    }
+
+    private boolean hasNotified(LogKey key, Alert alert) {
+        Basis known = store.snapshot(key);
+        return known.inDoubt().contains(alert.fingerprint())
+                || known.last().filter(last -> last.awaits(alert.fingerprint())).isPresent()
+                || inherited
+                        .last(key, List.of(alert))
+                        .filter(sent -> sent.awaits(alert.fingerprint()))
+                        .isPresent();
+    }
+}
