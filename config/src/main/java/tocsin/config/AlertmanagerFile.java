@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.TeamAccess;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.Defaults;
@@ -99,15 +100,22 @@ public final class AlertmanagerFile {
 
         /// Returns a copy with the delivery policies of `tocsin.yml`.
         public Read with(OutboxTerms terms) {
-            return with(pipeline.with(terms));
+            return with(pipeline.with(terms), fragments);
         }
 
         /// Returns a copy in which the tenants that a label names have groups of their own.
         public Read withTenants(String label) {
-            return with(pipeline.withTenants(label));
+            return with(pipeline.withTenants(label), fragments);
         }
 
-        private Read with(PipelineConfig other) {
+        /// Returns a copy that reads the routing of teams with the `scopes.allow` of a
+        /// `tocsin.yml`.
+        public Read allowing(Path tocsinFile, String text) {
+            TeamAccess access = TeamAccess.read(tocsinFile, text);
+            return with(pipeline, fragments.map(reader -> reader.allowing(access)));
+        }
+
+        private Read with(PipelineConfig other, Optional<FragmentReader> reader) {
             return new Read(
                     other,
                     printed,
@@ -117,7 +125,7 @@ public final class AlertmanagerFile {
                     tracing,
                     eventOutputs,
                     sources,
-                    fragments);
+                    reader);
         }
 
         /// Returns a copy with the routing of teams before its own routes. Its own inhibition rules

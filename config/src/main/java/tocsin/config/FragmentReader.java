@@ -1,6 +1,7 @@
 package tocsin.config;
 
 import tocsin.config.RoutingFragment.Source;
+import tocsin.config.internal.TeamAccess;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.TemplateWording;
@@ -31,13 +32,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the routing of teams beside one `alertmanager.yml`. Teams are less trusted than that file:
-/// they cannot use the server's files, variables or cloud credentials.
+/// they cannot use the server's files or variables, nor its AWS role or proxy unless they are
+/// allowed to.
 public final class FragmentReader {
     private final MatcherParser matchers;
     private final Network network;
     private final Path folder;
     private final YamlNode base;
     private final TemplateWording baseWording;
+    private final TeamAccess access;
 
     FragmentReader(
             MatcherParser matchers,
@@ -45,11 +48,41 @@ public final class FragmentReader {
             Path folder,
             YamlNode base,
             TemplateWording baseWording) {
+        this(matchers, network, folder, base, baseWording, TeamAccess.NONE);
+    }
+
+    private FragmentReader(
+            MatcherParser matchers,
+            Network network,
+            Path folder,
+            YamlNode base,
+            TemplateWording baseWording,
+            TeamAccess access) {
+        this.access = access;
         this.matchers = matchers;
         this.network = network;
         this.folder = folder;
         this.base = base;
         this.baseWording = baseWording;
+    }
+
+    FragmentReader allowing(TeamAccess other) {
+        return new FragmentReader(matchers, network, folder, base, baseWording, other);
+    }
+
+    /// Whether another reader lets a team use the same parts of the server's environment.
+    public boolean allowsTheSame(FragmentReader other, Optional<Scope> team) {
+        return allowed(team).equals(other.allowed(team));
+    }
+
+    private UntrustedFields.Allowed allowed(Optional<Scope> team) {
+        return new UntrustedFields.Allowed(
+                lists(access.awsRole(), team), lists(access.proxy(), team));
+    }
+
+    private static boolean lists(Set<String> teams, Optional<Scope> team) {
+        return teams.contains("*")
+                || team.filter(own -> teams.containsAll(own.values())).isPresent();
     }
 
     /// Parses a fragment. If it is invalid, problems are added and the result is empty.
@@ -88,12 +121,12 @@ public final class FragmentReader {
                 .map(found -> found.passOn(sections));
     }
 
-    private static Optional<Fields> parse(String text, Source source, Problems problems) {
+    private Optional<Fields> parse(String text, Source source, Problems problems) {
         Optional<YamlNode> top = YamlReader.read(source.file(), text, problems);
         if (top.isEmpty() && problems.isEmpty()) {
             problems.add(new Problems.Problem(source.file(), 0, "", "the configuration is empty"));
         }
-        top.ifPresent(node -> UntrustedFields.check(node, problems));
+        top.ifPresent(node -> UntrustedFields.check(node, allowed(source.scope()), problems));
         // Reading a receiver can open the files that it names.
         if (top.isEmpty() || !problems.isEmpty()) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.TeamAccess;
 import tocsin.labels.Scope;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
@@ -38,6 +39,7 @@ record ScopesReader(Path folder) {
                     }
                 });
         List<String> inhibitOthers = section.texts("inhibit_others");
+        var _ = TeamAccess.read(section);
         section.done("scopes");
         return new Scopes(label, limits, teams, inhibitOthers, true);
     }

@@ -7,6 +7,7 @@ import tocsin.yaml.YamlNode.Mapping;
 import tocsin.yaml.YamlNode.Scalar;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,8 +28,11 @@ final class UntrustedFields {
 
     private UntrustedFields() {}
 
+    /// What `scopes.allow` lets one team use.
+    record Allowed(boolean awsRole, boolean proxy) {}
+
     /// Adds a problem for each field that a team may not use.
-    static void check(YamlNode top, Problems problems) {
+    static void check(YamlNode top, Allowed allowed, Problems problems) {
         if (!(top instanceof Mapping mapping)) {
             return;
         }
@@ -42,40 +46,43 @@ final class UntrustedFields {
                             use.field(),
                             "files on the server cannot be used here; give the value inline"));
         }
-        var _ = top.mapScalars(value -> checked(value, problems));
+        var _ = top.mapScalars(value -> checked(value, allowed, problems));
         for (YamlNode receiver : Fields.of(top, new Problems()).items("receivers")) {
             Fields.of(receiver, new Problems())
                     .items("sns_configs")
-                    .forEach(sns -> checkAws(sns, problems));
+                    .forEach(sns -> checkAws(sns, allowed, problems));
         }
     }
 
-    private static Scalar checked(Scalar value, Problems problems) {
+    private static Scalar checked(Scalar value, Allowed allowed, Problems problems) {
         if (value.text().equals("<secret>")) {
             problems.add(
                     value, "<secret> only stands for a hidden secret; enter the secret itself");
         }
-        if (value.path().endsWith(".proxy_from_environment")
+        if (!allowed.proxy()
+                && value.path().endsWith(".proxy_from_environment")
                 && !value.isNull()
                 && !value.text().equalsIgnoreCase("false")) {
-            problems.add(value, "the server's environment cannot be used here; set proxy_url");
+            problems.add(
+                    value,
+                    "the server's environment cannot be used here; set proxy_url, or ask for"
+                            + " scopes.allow.proxy_from_environment");
         }
         return value;
     }
 
-    private static void checkAws(YamlNode sns, Problems problems) {
-        boolean own =
-                Fields.of(sns, new Problems())
-                        .fields("sigv4")
-                        .filter(sigv4 ->
-                                !sigv4.text("access_key", "").isBlank()
-                                        && sigv4.text("profile", "").isEmpty())
-                        .isPresent();
-        if (!own) {
+    private static void checkAws(YamlNode sns, Allowed allowed, Problems problems) {
+        Optional<Fields> sigv4 = Fields.of(sns, new Problems()).fields("sigv4");
+        boolean hasKey = sigv4.filter(own -> !own.text("access_key", "").isBlank()).isPresent();
+        if (sigv4.filter(own -> !own.text("profile", "").isEmpty()).isPresent()) {
+            problems.add(
+                    sns,
+                    "the server's AWS credentials cannot be used by profile; remove sigv4.profile");
+        } else if (!hasKey && !allowed.awsRole()) {
             problems.add(
                     sns,
                     "the server's AWS credentials cannot be used here; set sigv4.access_key and"
-                            + " sigv4.secret_key, and no profile");
+                            + " sigv4.secret_key, or ask for scopes.allow.aws_role");
         }
     }
 

@@ -20,6 +20,11 @@ public interface ExpressionSyntax {
         if (extensions.changesRequests()) {
             throw new IllegalArgumentException("\"params\" and \"headers\" need a query storage");
         }
+        if (!extensions.sourceTenants().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "\"source_tenants\" needs a tenant's group in Mimir's configuration API, on the"
+                            + " embedded store");
+        }
         return this;
     }
 

@@ -1,5 +1,7 @@
 package tocsin.rules;
 
+import tocsin.labels.Quoting;
+import tocsin.tenant.internal.TenantHeader;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -30,7 +32,6 @@ final class RuleDialects {
                             "Thanos",
                             Set.of("", "warn", "abort"),
                             "use warn or abort"),
-                    new Key("source_tenants", "Mimir", Set.of(), STORAGES),
                     new Key(
                             "type",
                             "vmalert",
@@ -79,7 +80,20 @@ final class RuleDialects {
                 group.duration("eval_offset")
                         .or(() -> Optional.of(Duration.ZERO).filter(_ -> aligned)),
                 parameters(group),
-                headers(group));
+                headers(group),
+                sourceTenants(group),
+                group.bool("paused").orElse(false));
+    }
+
+    private static List<String> sourceTenants(Fields group) {
+        List<String> tenants = group.texts("source_tenants");
+        tenants.stream()
+                .filter(name -> !TenantHeader.isValid(name))
+                .forEach(name ->
+                        group.problem(
+                                "source_tenants",
+                                Quoting.quote(name) + " is not the name of one tenant"));
+        return tenants.stream().filter(TenantHeader::isValid).toList();
     }
 
     private static Map<String, List<String>> parameters(Fields group) {

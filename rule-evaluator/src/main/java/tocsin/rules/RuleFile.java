@@ -129,8 +129,16 @@ public final class RuleFile {
 
         done(fields, "a rule group");
         int bounded = Math.clamp(limit, 0, Integer.MAX_VALUE);
+        // A paused group is checked like any other, so that it can be resumed.
         return new RuleGroupSpec(
-                file, name, interval, offset, bounded, rules, Optional.empty(), extensions);
+                file,
+                name,
+                interval,
+                offset,
+                bounded,
+                extensions.paused() ? List.of() : rules,
+                Optional.empty(),
+                extensions);
     }
 
     private RuleSpec rule(

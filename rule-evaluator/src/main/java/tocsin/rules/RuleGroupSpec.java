@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param interval empty for the global default
 /// @param queryOffset empty for the global default
 /// @param limit the maximum number of series or alerts for each rule; 0 for no limit
-/// @param scope the only series that its rules may read; empty for all
+/// @param scope its team, whose series its rules read unless it has source tenants; empty for all
 /// @param extensions the keys that other rule engines add
 public record RuleGroupSpec(
         String file,
@@ -33,11 +33,15 @@ public record RuleGroupSpec(
     /// @param phase its evaluation time within the interval; empty to derive that from its name
     /// @param parameters added to each query
     /// @param headers added to each query; they may be secret
+    /// @param sourceTenants the teams whose series a team's group reads in place of its own
+    /// @param paused whether it has `paused: true`, and so has no rules
     public record Extensions(
             boolean logsQl,
             Optional<Duration> phase,
             Map<String, List<String>> parameters,
-            Map<String, String> headers) {
+            Map<String, String> headers,
+            List<String> sourceTenants,
+            boolean paused) {
         /// Those of a plain Prometheus group.
         public static final Extensions NONE =
                 new Extensions(false, Optional.empty(), Map.of(), Map.of());
@@ -46,6 +50,16 @@ public record RuleGroupSpec(
         public Extensions {
             parameters = Map.copyOf(parameters);
             headers = Map.copyOf(headers);
+            sourceTenants = sourceTenants.stream().distinct().sorted().toList();
+        }
+
+        /// Those of a running group that reads its own series.
+        public Extensions(
+                boolean logsQl,
+                Optional<Duration> phase,
+                Map<String, List<String>> parameters,
+                Map<String, String> headers) {
+            this(logsQl, phase, parameters, headers, List.of(), false);
         }
 
         /// Whether it adds anything to a query.
@@ -63,6 +77,10 @@ public record RuleGroupSpec(
                     + parameters.keySet()
                     + ", "
                     + headers.keySet()
+                    + ", "
+                    + sourceTenants
+                    + ", "
+                    + paused
                     + "]";
         }
     }
@@ -131,6 +149,17 @@ public record RuleGroupSpec(
                             alert.annotations(),
                             alert.line());
         };
+    }
+
+    /// The tenants whose series it reads in place of its team's; empty for an ordinary group.
+    public Optional<Scope> sourceTenants() {
+        return scope.filter(_ -> !extensions.sourceTenants().isEmpty())
+                .map(own -> new Scope(own.label(), extensions.sourceTenants()));
+    }
+
+    /// The only series that its rules may read; empty for all.
+    public Optional<Scope> readScope() {
+        return sourceTenants().or(() -> scope);
     }
 
     /// Whether someone with this scope may see the group. One without a scope belongs to no team.

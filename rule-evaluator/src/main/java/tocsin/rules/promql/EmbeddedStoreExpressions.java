@@ -59,7 +59,9 @@ public final class EmbeddedStoreExpressions implements Expressions {
                                 this,
                                 scope,
                                 new EmbeddedStoreExpressions(
-                                        SourceGroups.engineOf(group, engine), tolerance)))
+                                        SourceGroups.engineOf(group, engine),
+                                        plain.confinedTo(group),
+                                        tolerance)))
                 .orElse(this);
     }
 

@@ -27,15 +27,20 @@ import java.util.OptionalLong;
 /// Rule expressions as prepared queries, with exactly Prometheus's semantics.
 public final class PromqlExpressions implements Expressions {
     private final Engine engine;
+
+    /// Has the rules' own results, which are not among the series of source tenants.
+    private final Engine results;
+
     private final @Nullable Sharing sharing;
 
     /// Expressions that an engine evaluates.
     public PromqlExpressions(Engine engine) {
-        this(engine, null);
+        this(engine, engine, null);
     }
 
-    private PromqlExpressions(Engine engine, @Nullable Sharing sharing) {
+    private PromqlExpressions(Engine engine, Engine results, @Nullable Sharing sharing) {
         this.engine = engine;
+        this.results = results;
         this.sharing = sharing;
     }
 
@@ -47,16 +52,18 @@ public final class PromqlExpressions implements Expressions {
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
         return group.scope()
-                .<Expressions>map(scope ->
-                        new ScopedExpressions(
-                                this,
-                                scope,
-                                new PromqlExpressions(SourceGroups.engineOf(group, engine))))
+                .<Expressions>map(scope -> new ScopedExpressions(this, scope, confinedTo(group)))
                 .orElse(this);
     }
 
+    PromqlExpressions confinedTo(RuleGroupSpec group) {
+        return new PromqlExpressions(
+                SourceGroups.engineOf(group, engine), SourceGroups.resultsOf(group, engine), null);
+    }
+
     PromqlExpressions sharedBy(Together group) {
-        return new PromqlExpressions(engine, engine.sharing(group.texts(), group.written()));
+        return new PromqlExpressions(
+                engine, results, engine.sharing(group.texts(), group.written()));
     }
 
     @Override
@@ -76,7 +83,7 @@ public final class PromqlExpressions implements Expressions {
             throws EvaluationException {
         var found = new ArrayList<SampleSink.Sample>();
         var last = new SampleBuffer();
-        try (SeriesSource.Selector selector = engine.source().prepare(matchers)) {
+        try (SeriesSource.Selector selector = results.source().prepare(matchers)) {
             for (SeriesSource.Series series :
                     selector.select(fromExclusive, toInclusive).series()) {
                 last.clear();

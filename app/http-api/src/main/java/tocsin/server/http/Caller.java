@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
+import tocsin.labels.Scope;
 
 import java.util.List;
 import java.util.Optional;
@@ -55,5 +56,12 @@ public record Caller(String name, List<Grant> grants, Method method) {
     /// Where the caller has a role; empty if nowhere.
     public Optional<Grant> grant(Role role) {
         return Grant.combined(grants, role);
+    }
+
+    /// Whether the caller may read everything in a scope, whichever tenant the request names.
+    public boolean mayRead(Scope scope) {
+        return grant(Role.VIEWER)
+                .filter(held -> held.includes(new Grant(Role.VIEWER, Optional.of(scope))))
+                .isPresent();
     }
 }

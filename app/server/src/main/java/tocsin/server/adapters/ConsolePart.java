@@ -51,7 +51,7 @@ public record ConsolePart(
         return teamsAreOpen.getAsBoolean()
                 ? Optional.of(
                         Notice.warning(
-                                "Without authentication, any pod can silence any team's alerts",
+                                "Without authentication, anyone can silence any team's alerts",
                                 "teams"))
                 : Optional.empty();
     }

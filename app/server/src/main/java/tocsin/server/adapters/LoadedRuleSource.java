@@ -107,7 +107,9 @@ public record LoadedRuleSource(
         return queries.storageOf(group).equals(Storages.LOCAL)
                 ? arrivals.of(metric, matchers).stream()
                         .filter(each ->
-                                group.scope().map(team -> team.contains(each.series())).orElse(true)
+                                group.readScope()
+                                                .map(team -> team.contains(each.series()))
+                                                .orElse(true)
                                         && SourceGroups.mayHold(
                                                 SourceGroups.sourceOf(group), each.series()))
                         .toList()

@@ -165,4 +165,9 @@ public record Options(
             return !alertmanagers.isEmpty();
         }
     }
+
+    /// Whether the member probably serves more than its own machine, as the demo does not.
+    public boolean isOpenToOthers() {
+        return !kubernetes.isEmpty() || web.listen().stream().anyMatch(HostPort::isEveryInterface);
+    }
 }

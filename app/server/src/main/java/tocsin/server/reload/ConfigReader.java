@@ -143,7 +143,8 @@ public final class ConfigReader {
         checkAlertmanagers(tocsin, problems);
         Optional<AlertmanagerFile.Read> routing =
                 reader.read(file, text, tocsin.outgoing().mustache(), problems)
-                        .map(read -> read.with(tocsin.outgoing().terms()));
+                        .map(read -> read.with(tocsin.outgoing().terms()))
+                        .map(read -> own.map(path -> read.allowing(path, ownText)).orElse(read));
         int known = problems.warnings().size();
         routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
         problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));

@@ -117,7 +117,7 @@ public final class Assembly {
                 ConsolePart.open(
                         member,
                         () ->
-                                !options.kubernetes().isEmpty()
+                                options.isOpenToOthers()
                                         && config.scopes().enabled()
                                         && !security.requiresAuthentication(),
                         lifecycle);

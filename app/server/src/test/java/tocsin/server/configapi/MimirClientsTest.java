@@ -462,7 +462,7 @@ class MimirClientsTest {
                         "n:3",
                         "rules: []",
                         "group name",
-                        "name: g\nsource_tenants: [bank]",
+                        "name: g\nsource_tenants: ['a|b']",
                         "n:2: source_tenants",
                         "groups: [{name: g}]",
                         "group name",

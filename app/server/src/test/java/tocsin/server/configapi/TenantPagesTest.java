@@ -13,9 +13,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 
 /// What a tenant or its clients ordinarily do loses no page.
@@ -55,6 +58,12 @@ class TenantPagesTest {
 
     private static String upload(String config) throws Exception {
         return new ObjectMapper().writeValueAsString(Map.of("alertmanager_config", config));
+    }
+
+    private static String gauge(String name) {
+        return "{'resourceMetrics': [{'scopeMetrics': [{'metrics': [{'name': '%s', 'gauge': {'dataPoints': [{'asInt': '7', 'timeUnixNano': '%d000000'}]}}]}]}]}"
+                .formatted(name, System.currentTimeMillis() - 1_000)
+                .replace('\'', '"');
     }
 
     @Test
@@ -126,10 +135,7 @@ class TenantPagesTest {
 
     @Test
     void otlpReachesItsTenantAtBothAddresses() throws Exception {
-        String export =
-                "{'resourceMetrics': [{'scopeMetrics': [{'metrics': [{'name': 'queue', 'gauge': {'dataPoints': [{'asInt': '7', 'timeUnixNano': '%d000000'}]}}]}]}]}"
-                        .formatted(System.currentTimeMillis() - 1_000)
-                        .replace('\'', '"');
+        String export = gauge("queue");
         expect(200, tenant("mounted").post("/mimir/otlp/v1/metrics", export));
         expect(200, tenant("direct").post("/api/v1/otlp/v1/metrics", export));
 
@@ -160,5 +166,69 @@ class TenantPagesTest {
         fire(client, "Templated", "page");
 
         eventually(() -> assertThat(cluster.pages()).contains("unlisted Templated"));
+    }
+
+    @Test
+    void sourceTenantsNeedACredentialThatMayReadThem() throws Exception {
+        String group = "{name: g, source_tenants: [shop, bank], rules: [{alert: A, expr: up}]}";
+        String rollback = "/api/tocsin/v1/config/rules/rollback?namespace=all&group=g&version=";
+        Client shop = cluster.as("shop");
+        Client form =
+                shop.with("Content-Type", "application/x-www-form-urlencoded")
+                        .with("Sec-Fetch-Site", "same-origin");
+
+        assertThat(expect(403, shop.post(Client.path("all"), group))).contains("source_tenants");
+        for (String button : List.of("save", "check", "replay")) {
+            String fields =
+                    "namespace=all&do="
+                            + button
+                            + "&text="
+                            + URLEncoder.encode(group, StandardCharsets.UTF_8);
+            assertThat(expect(403, form.post("/rule-groups/edit", fields)))
+                    .contains("this needs the role viewer");
+        }
+        assertThat(expect(400, cluster.as("root").post(Client.path("all"), group)))
+                .contains("needs a tenant's group");
+        expect(202, cluster.as("both").of("shop").post(Client.path("all"), group));
+
+        String version =
+                shop.json("/api/tocsin/v1/config/rules/versions?namespace=all&group=g")
+                        .at("/versions/0/id")
+                        .asText();
+        expect(202, shop.delete(Client.path("all", "g")));
+        expect(403, shop.post(rollback + version, ""));
+        expect(200, cluster.as("both").of("shop").post(rollback + version, ""));
+    }
+
+    @Test
+    void aQueryReadsSeveralTenantsWithinItsCredentialsScope() throws Exception {
+        for (String name : List.of("shop", "bank", "third")) {
+            expect(200, tenant(name).post("/mimir/otlp/v1/metrics", gauge("load")));
+        }
+        Client both = cluster.as("both").of("shop|bank");
+        String query = "/mimir/prometheus/api/v1/query?query=";
+
+        assertThat(both.json(query + "load").findValuesAsText("tenant"))
+                .containsExactlyInAnyOrder("shop", "bank");
+        assertThat(
+                        both.json(query + "sum(load)by(__tenant_id__)")
+                                .findValuesAsText("__tenant_id__"))
+                .containsExactlyInAnyOrder("shop", "bank");
+        expect(403, cluster.as("shop").of("shop|bank").get(query + "load"));
+    }
+
+    @Test
+    void theConsoleAndExplainSayThatAGroupIsPaused() throws Exception {
+        Client client = tenant("pausing");
+        String group = "{name: g, paused: %s, rules: [{alert: Nap, expr: '%s'}]}";
+        expect(400, client.post(Client.path("n"), group.formatted(true, "sum(")));
+        expect(202, client.post(Client.path("n"), group.formatted(false, "up")));
+        eventually(() -> assertThat(client.get("/api/v1/rules").body()).contains("Nap"));
+        expect(202, client.post(Client.path("n"), group.formatted(true, "up")));
+
+        eventually(() -> assertThat(client.get("/rules").body()).contains("Paused"));
+        eventually(() ->
+                assertThat(client.get("/api/tocsin/v1/explain?filter=alertname%3DNap").body())
+                        .contains("the rule Nap was paused by an upload"));
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +50,27 @@ public final class ConfigService {
     ///
     /// @param isSettled whether it has received the state of its peers
     /// @param olderPeers the live members that could not apply stored configuration
-    public record Cluster(BooleanSupplier isSettled, Supplier<List<String>> olderPeers) {}
+    /// @param withoutGroupKeys those that would reject `paused` and `source_tenants`
+    public record Cluster(
+            BooleanSupplier isSettled,
+            Supplier<List<String>> olderPeers,
+            Supplier<List<String>> withoutGroupKeys) {}
 
     /// Who writes, and on what condition.
     ///
     /// @param base the [History#version] that must still be current; empty to overwrite any
-    public record Edit(String author, Optional<String> base) {
+    /// @param mayRead whether the author may read the series of some tenants
+    public record Edit(String author, Optional<String> base, Predicate<Scope> mayRead) {
+        /// An edit by someone who cannot name source tenants.
+        public Edit(String author, Optional<String> base) {
+            this(author, base, _ -> false);
+        }
+
+        /// This edit on another condition.
+        public Edit basedOn(Optional<String> version) {
+            return new Edit(author, version, mayRead);
+        }
+
         /// An edit that overwrites whatever is stored.
         public static Edit by(String author) {
             return new Edit(author, Optional.empty());
@@ -123,11 +139,30 @@ public final class ConfigService {
         return compiled;
     }
 
+    /// Refuses a group whose source tenants someone may not read.
+    public static void checkSources(RuleGroupSpec group, Predicate<Scope> mayRead) {
+        group.sourceTenants()
+                .filter(mayRead.negate())
+                .ifPresent(sources -> {
+                    throw new ConfigException(
+                            ConfigException.Kind.FORBIDDEN,
+                            "source_tenants: this needs the role viewer for " + sources);
+                });
+    }
+
     /// Creates or replaces a document.
     ///
     /// @param key for a rule group, the one from [Upload#groupKey]
     public Change put(DocumentKey key, Content content, Edit edit) throws InterruptedException {
         CompiledDocument compiled = compile(key, content);
+        for (RuleGroupSpec group : compiled.groups()) {
+            checkSources(group, edit.mayRead());
+            if (group.extensions().paused() || group.sourceTenants().isPresent()) {
+                requireUpgraded(
+                        "paused and source_tenants cannot be used",
+                        cluster.withoutGroupKeys().get());
+            }
+        }
         return write(
                 Optional.of(content),
                 edit,
@@ -262,11 +297,13 @@ public final class ConfigService {
 
     private void requireWritable() {
         requireSettled();
-        List<String> older = cluster.olderPeers().get();
+        requireUpgraded("configuration cannot be changed", cluster.olderPeers().get());
+    }
+
+    private static void requireUpgraded(String problem, List<String> older) {
         if (!older.isEmpty()) {
             throw ConfigException.unavailable(
-                    "configuration cannot be changed until these members are upgraded: "
-                            + String.join(", ", older));
+                    problem + " until these members are upgraded: " + String.join(", ", older));
         }
     }
 }

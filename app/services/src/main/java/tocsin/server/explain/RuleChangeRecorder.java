@@ -14,8 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Records in the history the rules that a change removed, and those of refused uploads. The events
 /// have the label of the rule's team, so that team sees them and no other.
@@ -52,6 +54,11 @@ public final class RuleChangeRecorder {
             group.rules()
                     .forEach(rule -> current.put(new Key(RuleName.of(rule), group.scope()), group));
         }
+        Set<String> paused =
+                groups.stream()
+                        .filter(group -> group.extensions().paused())
+                        .map(RuleGroupSpec::key)
+                        .collect(Collectors.toSet());
         Instant now = clock.instant();
         loaded.entrySet().stream()
                 .filter(each -> !current.containsKey(each.getKey()))
@@ -65,9 +72,12 @@ public final class RuleChangeRecorder {
                                         each.getKey().scope(),
                                         each.getValue().file()),
                                 true,
-                                "the rule %s was removed by %s"
+                                "the rule %s was %s by %s"
                                         .formatted(
                                                 each.getKey().rule().name(),
+                                                paused.contains(each.getValue().key())
+                                                        ? "paused"
+                                                        : "removed",
                                                 change.apply(each.getValue()))))
                 .forEach(each -> history.accept(each.event()));
         loaded = current;

@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
 import tocsin.config.Storages;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -198,7 +200,18 @@ public final class TeamConfigs {
         lock.lock();
         try {
             boolean otherStorages = !server.storages().equals(other.storages());
+            FragmentReader before = server.routing().fragments().orElseThrow();
+            FragmentReader after = other.routing().fragments().orElseThrow();
+            Predicate<CompiledDocument> otherRights =
+                    each -> !before.allowsTheSame(after, each.document().scope());
             server = other;
+            // A team loses a right at once, so its last valid version may not stay in force.
+            newest.values().removeIf(otherRights);
+            running.values()
+                    .removeIf(
+                            otherRights.and(each ->
+                                    each.routing().isPresent()
+                                            && !compile(each.document()).isValid()));
             if (otherStorages) {
                 // A group may now be in the wrong language for its storage.
                 newest.clear();

@@ -46,6 +46,7 @@ class ConfigServiceTest {
                     RuleTemplates.checking(_ -> {}),
                     InstantSource.system());
     private final List<String> older = new ArrayList<>();
+    private final List<String> withoutKeys = new ArrayList<>();
     private boolean settled = true;
     private final ConfigService configs =
             loop.ask(
@@ -60,7 +61,8 @@ class ConfigServiceTest {
                                 return new ConfigService(
                                         store,
                                         teams,
-                                        new ConfigService.Cluster(() -> settled, () -> older));
+                                        new ConfigService.Cluster(
+                                                () -> settled, () -> older, () -> withoutKeys));
                             })
                     .join();
 
@@ -175,5 +177,17 @@ class ConfigServiceTest {
                                 .groups())
                 .map(group -> group.file() + " " + group.scope().orElseThrow())
                 .containsExactly("api://shop/n team=\"shop\"", "api://shop2/n team=\"shop2\"");
+    }
+
+    @Test
+    void keysThatAnOlderMemberRejectsWaitForItsUpgrade() throws Exception {
+        withoutKeys.add("old-1");
+        var edit = new Edit("ann", Optional.empty(), _ -> true);
+        for (String key : List.of("paused: true", "source_tenants: [bank]")) {
+            assertThatThrownBy(() -> configs.put(KEY, Content.of("{name: g, " + key + "}"), edit))
+                    .hasMessageContaining("upgraded: old-1");
+        }
+        configs.put(KEY, group("1"), edit);
+        assertThat(configs.history(KEY).versions()).hasSize(1);
     }
 }

@@ -205,4 +205,33 @@ class TeamConfigsTest {
                 .singleElement()
                 .matches(rejection -> rejection.reason().contains("language: logsql"));
     }
+
+    @Test
+    void aRightAppliesAndEndsWithTheReload() {
+        TeamConfigs configs = start(0);
+        TeamConfigs.Server plain = server(SMTP, 0);
+        var allowing =
+                new TeamConfigs.Server(
+                        plain.routing()
+                                .allowing(
+                                        Path.of("tocsin.yml"), "scopes: {allow: {aws_role: [a]}}"),
+                        List.of(),
+                        plain.scopes());
+        documents =
+                List.of(
+                        TeamDocument.of(
+                                "a",
+                                Kind.ALERTMANAGER,
+                                "a/",
+                                Optional.of(Scope.of("team", "a")),
+                                "{route: {receiver: a}, receivers: [{name: a, sns_configs:"
+                                        + " [{topic_arn: t}]}]}"));
+
+        assertThat(configs.update().fragments()).isEmpty();
+        assertThat(configs.use(allowing).fragments()).hasSize(1);
+        assertThat(configs.use(plain).fragments()).isEmpty();
+        assertThat(configs.inForce().rejections())
+                .singleElement()
+                .matches(each -> each.reason().contains("aws_role"));
+    }
 }

@@ -36,6 +36,15 @@ public record StorageSyntax(ExpressionSyntax promql, Storages storages, boolean 
                     "\"type: vlogs\" needs a query storage with \"language: logsql\": the only"
                             + " one, or one that storage.groups chooses");
         }
+        if (!extensions.sourceTenants().isEmpty()) {
+            // Only the API knows whether a group's author may read those tenants.
+            boolean allowed =
+                    ofTeam
+                            && file.startsWith("api://")
+                            && !extensions.changesRequests()
+                            && storages.of(file, group, extensions.logsQl()).equals(Storages.LOCAL);
+            return allowed ? promql : ExpressionSyntax.super.ofGroup(file, group, extensions);
+        }
         if (remote.isEmpty()) {
             return promql.ofGroup(file, group, extensions);
         }

@@ -21,12 +21,17 @@ public final class TenantHeader {
 
     private TenantHeader() {}
 
+    /// Whether a name is a tenant ID.
+    public static boolean isValid(String name) {
+        return name.matches(VALID) && !name.equals(".") && !name.equals("..");
+    }
+
     /// The header's value for the teams of a scope.
     ///
     /// @throws IOException if a team's name is no tenant ID, so that the request cannot be sent
     public static String of(Scope scope) throws IOException {
         for (String team : scope.values()) {
-            if (!team.matches(VALID) || team.equals(".") || team.equals("..")) {
+            if (!isValid(team)) {
                 throw new IOException(
                         Quoting.quote(team)
                                 + " is not a tenant ID, which has up to 150 letters, digits and"

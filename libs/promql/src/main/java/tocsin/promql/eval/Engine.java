@@ -14,6 +14,7 @@ import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.internal.TenantIds;
 import tocsin.promql.parse.ParseException;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.source.SeriesSource;
@@ -138,6 +139,25 @@ public final class Engine {
         return tenant.onlyValue().isEmpty()
                 ? this
                 : new Engine(this, source, rewrite, List.of(tenant.label()), this);
+    }
+
+    /// A view that reads the series of some tenants. As in Mimir, they have their tenant in
+    /// `__tenant_id__`, and not in the scope's label.
+    public Engine forTenants(Scope tenants) {
+        return new Engine(
+                this,
+                new TenantIds(ScopedSource.of(source, tenants), tenants.label()),
+                rewrite,
+                List.of(),
+                null);
+    }
+
+    /// The view for a query that names tenants in its header. One for several sees `__tenant_id__`
+    /// if it names that label.
+    public Engine forTenants(Scope tenants, String query) {
+        return tenants.onlyValue().isEmpty() && HiddenLabels.isNamed(TenantIds.LABEL, query)
+                ? forTenants(tenants)
+                : forTenant(tenants);
     }
 
     private Expr parse(String query) {

@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Series without some labels, whose values are the same in all of them. Matchers still see those
@@ -27,7 +28,7 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new Renaming(labelled.prepare(matchers), hidden);
+        return new Renaming(labelled.prepare(matchers), labels -> labels.without(hidden));
     }
 
     @Override
@@ -41,16 +42,16 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
     }
 
     /// Keeps the identity of selections and series, on which the caches of rules depend.
-    private static final class Renaming implements Selector {
+    static final class Renaming implements Selector {
         private final Selector selector;
-        private final List<String> hidden;
+        private final UnaryOperator<Labels> change;
         private final ReentrantLock lock = new ReentrantLock();
         private Selection original = Selection.EMPTY;
         private Selection renamed = Selection.EMPTY;
 
-        Renaming(Selector selector, List<String> hidden) {
+        Renaming(Selector selector, UnaryOperator<Labels> change) {
             this.selector = selector;
-            this.hidden = hidden;
+            this.change = change;
         }
 
         @Override
@@ -71,9 +72,8 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
                                                             each,
                                                             _ ->
                                                                     new Renamed(
-                                                                            each.labels()
-                                                                                    .without(
-                                                                                            hidden),
+                                                                            change.apply(
+                                                                                    each.labels()),
                                                                             each)))
                                             .sorted(Comparator.comparing(Series::labels))
                                             .toList(),

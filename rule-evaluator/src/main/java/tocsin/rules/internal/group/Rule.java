@@ -3,7 +3,9 @@ package tocsin.rules.internal.group;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.promql.internal.TenantIds;
 import tocsin.rules.Expression;
 import tocsin.rules.ExpressionLink;
 import tocsin.rules.Expressions;
@@ -33,6 +35,7 @@ public final class Rule {
     private final long id;
     private final Expression expression;
     private final Optional<Scope> scope;
+    private final Optional<Scope> readScope;
     private @Nullable String graphPath;
     private RuleState state = new RuleState();
 
@@ -41,6 +44,7 @@ public final class Rule {
         this.spec = spec;
         this.group = of.key();
         this.scope = of.scope();
+        this.readScope = of.readScope();
         this.key = group + ";" + spec.identity() + ";" + place;
         this.formerKey = group + ";" + spec.formerIdentity() + ";" + place;
         this.id = Slots.hash(Labels.of("rule", key));
@@ -201,5 +205,23 @@ public final class Rule {
         return isAlerting()
                 && expression() instanceof PushedExpression pushed
                 && !pushed.reads().isEmpty();
+    }
+
+    /// The only series that it may read; empty for all.
+    public Optional<Scope> readScope() {
+        return readScope;
+    }
+
+    /// Whether one of its selectors reads a stored series.
+    public boolean selects(List<Matcher> selector, Labels series) {
+        return readScope
+                .map(teams ->
+                        teams.contains(series)
+                                && selector.stream()
+                                        .allMatch(each ->
+                                                each.name().equals(TenantIds.LABEL)
+                                                        ? each.matches(series.get(teams.label()))
+                                                        : each.matches(series)))
+                .orElseGet(() -> Matcher.all(selector, series));
     }
 }

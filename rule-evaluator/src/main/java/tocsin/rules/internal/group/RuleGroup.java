@@ -141,6 +141,7 @@ public final class RuleGroup {
         return !key.equals(other.key)
                 && rulesHash == other.rulesHash
                 && spec.scope().equals(other.spec.scope())
+                && spec.sourceTenants().equals(other.spec.sourceTenants())
                 && queryOffset.equals(other.queryOffset)
                 && shadow == other.shadow
                 && storage.equals(other.storage);

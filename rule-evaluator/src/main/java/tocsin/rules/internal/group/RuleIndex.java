@@ -139,10 +139,10 @@ public final class RuleIndex {
     /// those of no team can hold that team's alerts.
     private static PushedExpression.Read withoutOtherTeams(
             PushedExpression.Read read, Rule reader, Rule recorder) {
-        if (reader.scope().isEmpty() || recorder.scope().isPresent()) {
+        if (reader.readScope().isEmpty() || recorder.scope().isPresent()) {
             return read;
         }
-        Scope scope = reader.scope().get();
+        Scope scope = reader.readScope().get();
         String ownOrNone =
                 scope.values().stream()
                         .map(Pattern::quote)

@@ -57,6 +57,11 @@ public final class SourceGroups {
 
     /// What the rules of a group read.
     public static Engine engineOf(RuleGroupSpec group, Engine all) {
+        return group.sourceTenants().map(all::forTenants).orElseGet(() -> resultsOf(group, all));
+    }
+
+    /// Where the rules of a group find their own earlier results.
+    public static Engine resultsOf(RuleGroupSpec group, Engine all) {
         Labels source = sourceOf(group);
         // The scope holds even if a file's name claims another source.
         return group.scope()

@@ -83,8 +83,7 @@ final class RewindQueue {
             Range wider = all == null ? each.getValue() : all.with(each.getValue());
             if (!wider.equals(all)
                     && (labels.size() == (labels.has(Labels.ALERT_NAME) ? 2 : 1)
-                            || (rule.scope().map(scope -> scope.contains(labels)).orElse(true)
-                                    && Matcher.all(selector, labels)))) {
+                            || rule.selects(selector, labels))) {
                 all = wider;
             }
         }

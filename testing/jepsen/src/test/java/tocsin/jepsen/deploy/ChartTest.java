@@ -680,4 +680,32 @@ class ChartTest {
         assertThatThrownBy(() -> render("ingress: {enabled: true}"))
                 .hasMessageContaining("ingress.host");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}                                                                | false
+                    {tocsin: {scopes: {label: team}}}                                 | true
+                    {extraArgs: [--web.enable-config-api]}                            | true
+                    {prometheusRules: {enabled: true}, enforcedNamespaceLabel: team}  | true
+                    {tocsin: {scopes: {label: team}}, webConfig: {basic_auth_users: {a: b}}} | false
+                    {tocsin: {scopes: {label: team}}, existingSecrets: {web: {name: w}}}     | false
+                    """)
+    void theNotesWarnOfTeamsWithoutAuthentication(String values, boolean warns) throws IOException {
+        String notes =
+                new Helm(CHART)
+                        .install()
+                        .clientOnly()
+                        .dryRun()
+                        .withName("tocsin")
+                        .withNamespace("default")
+                        .withValuesFile(Files.writeString(folder.resolve("values.yaml"), values))
+                        .call()
+                        .getOutput();
+
+        assertThat(notes).contains("Send alerts and samples");
+        assertThat(notes.contains("WARNING: There are teams")).isEqualTo(warns);
+    }
 }

@@ -1,9 +1,12 @@
 package tocsin.server.cli.config;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.config.AlertmanagerFile;
 import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.labels.Scope;
@@ -23,8 +26,6 @@ import java.util.concurrent.Callable;
         description =
                 "Check a team's route files as the server would, apart from the team's limits.")
 public final class CheckTeamRoutes implements Callable<Integer> {
-    /// Whether a file is valid does not depend on its team.
-    private static final Optional<Scope> TEAM = Optional.of(Scope.of("team", "team"));
 
     private final Globals globals;
 
@@ -35,6 +36,15 @@ public final class CheckTeamRoutes implements Callable<Integer> {
                     "The server's alertmanager.yml, whose global settings and templates apply.")
     Path base = Path.of("alertmanager.yml");
 
+    @Option(
+            names = "--tocsin.config",
+            paramLabel = "FILE",
+            description = "The server's tocsin.yml, for what scopes.allow lets the team use.")
+    @Nullable Path tocsin;
+
+    @Option(names = "--team", paramLabel = "NAME", description = "The team that owns the files.")
+    String team = "team";
+
     @Parameters(arity = "1..*", description = "Files.")
     List<Path> files = List.of();
 
@@ -44,12 +54,23 @@ public final class CheckTeamRoutes implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (team.isEmpty()) {
+            throw new CommandException("--team must not be empty");
+        }
+        AlertmanagerFile.Read server = ConfigFiles.read(base, ConfigFiles.text(base));
         FragmentReader reader =
-                ConfigFiles.read(base, ConfigFiles.text(base)).fragments().orElseThrow();
+                (tocsin == null ? server : server.allowing(tocsin, ConfigFiles.text(tocsin)))
+                        .fragments()
+                        .orElseThrow();
         int failures = 0;
         for (Path file : files) {
             var problems = new Problems();
-            var source = new RoutingFragment.Source(file.toString(), "team/routes/", TEAM, false);
+            var source =
+                    new RoutingFragment.Source(
+                            file.toString(),
+                            team + "/routes/",
+                            Optional.of(Scope.of("team", team)),
+                            false);
             boolean valid =
                     reader.readInheriting(source, ConfigFiles.text(file), problems, _ -> {})
                             .isPresent();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.rules.QueryLanguage;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.TerminalStream;
@@ -40,7 +41,10 @@ record SyncPlan(List<Step> steps, int unchanged, SortedSet<String> otherNamespac
 
         SyncPlan plan(Globals globals, ConfigClient client) {
             SortedMap<GroupName, String> wanted =
-                    RuleFolder.read(folder, RuleSyntax.of(Features.parser(globals.features)));
+                    RuleFolder.read(
+                            folder,
+                            RuleSyntax.forAnyStorage(
+                                    Features.parser(globals.features), QueryLanguage.PROMQL));
             return of(client.groups(), wanted, prune);
         }
     }

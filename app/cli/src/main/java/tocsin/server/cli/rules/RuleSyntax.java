@@ -15,8 +15,8 @@ public final class RuleSyntax {
         return RuleTemplates.checking(text -> Parser.parse(text, options));
     }
 
-    /// Also accepts the groups that only a `query` storage can evaluate.
-    static ExpressionSyntax forAnyStorage(ParserOptions options, QueryLanguage language) {
+    /// Also accepts the groups that only a `query` storage can evaluate, or only a tenant can have.
+    public static ExpressionSyntax forAnyStorage(ParserOptions options, QueryLanguage language) {
         return RuleTemplates.checking(
                 new ExpressionSyntax() {
                     @Override

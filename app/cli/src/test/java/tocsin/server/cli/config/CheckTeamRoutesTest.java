@@ -10,11 +10,13 @@ import tocsin.server.cli.CliRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 final class CheckTeamRoutesTest {
     @TempDir private Path folder;
 
-    private CliRun check(String slack) throws IOException {
+    private CliRun check(String slack, String... flags) throws IOException {
         Path server =
                 Files.writeString(
                         folder.resolve("am.yml"),
@@ -26,7 +28,15 @@ final class CheckTeamRoutesTest {
                         "route: {receiver: b}\nreceivers: [{name: b, slack_configs: ["
                                 + slack
                                 + "]}]");
-        return CliRun.of("check", "team-routes", "--config.file=" + server, team.toString());
+        var line =
+                new ArrayList<>(
+                        List.of(
+                                "check",
+                                "team-routes",
+                                "--config.file=" + server,
+                                team.toString()));
+        line.addAll(List.of(flags));
+        return CliRun.of(line.toArray(String[]::new));
     }
 
     @Test
@@ -35,5 +45,18 @@ final class CheckTeamRoutesTest {
         CliRun wrong = check("{api_url_file: url.txt}");
         assertThat(wrong.status()).isEqualTo(1);
         assertThat(wrong.out()).contains("shop.yml:2", "files on the server");
+    }
+
+    @Test
+    void aTeamsRightsApply() throws IOException {
+        String proxy = "{http_config: {proxy_from_environment: true}}";
+        String own =
+                "--tocsin.config="
+                        + Files.writeString(
+                                folder.resolve("tocsin.yml"),
+                                "scopes: {label: team, allow: {proxy_from_environment: [shop]}}");
+
+        assertThat(check(proxy, own, "--team=shop").status()).isZero();
+        assertThat(check(proxy, own, "--team=bank").out()).contains("scopes.allow");
     }
 }

@@ -12,6 +12,7 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 
 import java.util.List;
+import java.util.Optional;
 
 /// What the resources of this package share: the tenant, the author and YAML responses.
 final class Requests {
@@ -29,7 +30,8 @@ final class Requests {
     }
 
     static ConfigService.Edit edit() {
-        return ConfigService.Edit.by(Caller.current().name());
+        return new ConfigService.Edit(
+                Caller.current().name(), Optional.empty(), Caller.current()::mayRead);
     }
 
     static Response yaml(String text) {

@@ -168,7 +168,7 @@ public final class VersionsResource {
     }
 
     private Response rollBack(DocumentKey key, UriInfo uri) throws InterruptedException {
-        var edit = new ConfigService.Edit(Requests.edit().author(), parameter(uri, "base"));
+        var edit = Requests.edit().basedOn(parameter(uri, "base"));
         Change written = configs.rollBack(key, required(uri, "version"), edit);
         return JsonAnswer.of(json -> {
             json.writeStartObject();

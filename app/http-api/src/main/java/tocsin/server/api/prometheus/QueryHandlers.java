@@ -145,7 +145,7 @@ public final class QueryHandlers {
                 parameters,
                 limit,
                 client,
-                wishes -> confined().instant(query, at.toEpochMilli(), wishes));
+                wishes -> confined(query).instant(query, at.toEpochMilli(), wishes));
     }
 
     private Response range(Parameters parameters, Request client) {
@@ -173,12 +173,12 @@ public final class QueryHandlers {
                 parameters,
                 limit,
                 client,
-                wishes -> confined().range(query, start, end, step, wishes));
+                wishes -> confined(query).range(query, start, end, step, wishes));
     }
 
-    private Engine confined() {
+    private Engine confined(String query) {
         Engine own = RequestScope.current().map(engine::confinedTo).orElse(engine);
-        return RequestScope.tenant().map(own::forTenant).orElse(own);
+        return RequestScope.tenant().map(tenants -> own.forTenants(tenants, query)).orElse(own);
     }
 
     private static Wishes wishes(Parameters parameters, Cancellation cancellation) {

@@ -53,7 +53,7 @@ final class ManifestCheck {
     @Option(
             names = "--tocsin.config",
             paramLabel = "FILE",
-            description = "The server's tocsin.yml, for the limits of teams.")
+            description = "The server's tocsin.yml, for the limits and rights of teams.")
     @Nullable Path tocsin;
 
     @Mixin Conversion conversion = new Conversion();
@@ -119,9 +119,11 @@ final class ManifestCheck {
     }
 
     private AlertmanagerFile.Read routing() {
-        return base == null
-                ? ConfigFiles.read(Path.of("alertmanager.yml"), EMPTY_BASE)
-                : ConfigFiles.read(base, ConfigFiles.text(base));
+        AlertmanagerFile.Read read =
+                base == null
+                        ? ConfigFiles.read(Path.of("alertmanager.yml"), EMPTY_BASE)
+                        : ConfigFiles.read(base, ConfigFiles.text(base));
+        return tocsin == null ? read : read.allowing(tocsin, ConfigFiles.text(tocsin));
     }
 
     private Scopes scopes() {

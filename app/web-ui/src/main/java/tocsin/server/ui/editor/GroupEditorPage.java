@@ -22,6 +22,7 @@ import tocsin.server.configs.DocumentKey;
 import tocsin.server.configs.History;
 import tocsin.server.configs.Tenant;
 import tocsin.server.configs.Upload;
+import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -127,7 +128,9 @@ public final class GroupEditorPage {
             return RuleEditor.refused(e, render, uri);
         }
         try {
-            var edit = new ConfigService.Edit(fields.author(), Optional.of(draft.base()));
+            var edit =
+                    new ConfigService.Edit(
+                            fields.author(), Optional.of(draft.base()), Caller.current()::mayRead);
             return switch (fields.get("do")) {
                 case "save" -> saved(save(draft, edit), uri);
                 case "delete" -> {
@@ -190,9 +193,7 @@ public final class GroupEditorPage {
         configs.put(
                 key,
                 Content.of(draft.text()),
-                free
-                        ? new ConfigService.Edit(edit.author(), Optional.of(history.version()))
-                        : edit);
+                free ? edit.basedOn(Optional.of(history.version())) : edit);
         return key;
     }
 
@@ -231,6 +232,7 @@ public final class GroupEditorPage {
 
     private Outcome trial(Draft draft, boolean replays) throws InterruptedException {
         RuleGroupSpec group = compiled(draft);
+        ConfigService.checkSources(group, Caller.current()::mayRead);
         Optional<Checked> checked = Optional.of(trials.check(group));
         if (!replays) {
             return new Outcome("", checked, Optional.empty());

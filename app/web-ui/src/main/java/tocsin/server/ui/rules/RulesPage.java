@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// `/rules`: rule groups, their rules and active alerts.
 @Path("/rules")
@@ -108,7 +109,8 @@ public final class RulesPage {
             List<Rule> rules,
             int count,
             String replay,
-            boolean shadow) {}
+            boolean shadow,
+            boolean paused) {}
 
     record Model(
             boolean none,
@@ -137,7 +139,13 @@ public final class RulesPage {
         var filter = new RuleFilter("rules", "state", kind, search, RulesPage::is);
         List<RuleGroupView> named =
                 RuleFilter.keep(all, (group, rule) -> contains(group, rule, search));
-        List<RuleGroupView> wanted = filter.ofSelectedKind(named);
+        // A paused group has no rule that a filter could keep.
+        Stream<RuleGroupView> paused =
+                all.stream()
+                        .filter(group -> group.spec().extensions().paused() && kind.equals("all"))
+                        .filter(group -> contains(group.spec().key(), search));
+        List<RuleGroupView> wanted =
+                Stream.concat(paused, filter.ofSelectedKind(named).stream()).toList();
         Cut<RuleGroupView> cut = Paging.cut(wanted, page, GROUPS, filter::page);
         Instant now = clock.get();
         return new Model(
@@ -162,6 +170,10 @@ public final class RulesPage {
                         + rule.spec().name()
                         + "\n"
                         + rule.query();
+        return contains(text, search);
+    }
+
+    private static boolean contains(String text, String search) {
         return text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT));
     }
 
@@ -188,7 +200,8 @@ public final class RulesPage {
                 view.rules().stream().map(rule -> rule(view, rule, now)).toList(),
                 view.rules().size(),
                 Link.to("rules/replay").with("file", view.spec().file()).toString(),
-                view.shadow());
+                view.shadow(),
+                view.spec().extensions().paused());
     }
 
     private Rule rule(RuleGroupView group, RuleView view, Instant now) {
