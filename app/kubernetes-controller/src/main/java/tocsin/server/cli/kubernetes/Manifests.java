@@ -1,5 +1,6 @@
 package tocsin.server.cli.kubernetes;
 
+import java.text.Normalizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -105,8 +106,10 @@ final class Manifests implements References {
     }
 
     private boolean isRead(String kind, String apiVersion, YamlNode document) {
-        for (ObjectKind known : ObjectKind.values()) {
-            if (known.title().equals(kind)) {
+        String letters = Normalizer.normalize(kind, Normalizer.Form.NFKC).replaceAll("\\P{L}", "");
+for (ObjectKind known : ObjectKind.values()) {
+if (known.title().equalsIgnoreCase(letters) && !known.title().equals(kind)) { problems.add(document, "kind must be written as " + known.title()); }
+if (known.title().equals(kind)) {
                 List<String> versions =
                         known.versions().stream().map(each -> ObjectKind.GROUP + each).toList();
                 if (!versions.contains(apiVersion)) {
