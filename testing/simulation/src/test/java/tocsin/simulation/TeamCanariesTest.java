@@ -63,12 +63,20 @@ final class TeamCanariesTest {
         post(SHOP, "Down", 0);
         assertOnTime("an alert that inhibits all others", quiet);
 
-        String routes = "{route: {receiver: r}, receivers: [{name: r}], inhibit_rules: [{source_matchers: [alertname=Down]}]}";
+        String routes =
+                "{route: {receiver: r}, receivers: [{name: r}], inhibit_rules: [{source_matchers:"
+                        + " [alertname=Down]}]}";
         assertThat(put(DocumentKey.alertmanager(SHOP), routes)).isTrue();
         assertOnTime("an uploaded inhibition", quiet);
 
         for (int i = 0; i < 5; i++) {
-            assertThat(putGroup(SHOP, "fast" + i, "interval: 1ms, rules: [{record: r%d, expr: vector(1)}]".formatted(i))).isTrue();
+            assertThat(
+                            putGroup(
+                                    SHOP,
+                                    "fast" + i,
+                                    "interval: 1ms, rules: [{record: r%d, expr: vector(1)}]"
+                                            .formatted(i)))
+                    .isTrue();
         }
         assertOnTime("groups with interval: 1ms", quiet);
 
@@ -82,7 +90,12 @@ final class TeamCanariesTest {
             }
         }
         assertOnTime("a full store", quiet);
-        assertThat(any().member().storedConfigs().history(DocumentKey.group(BANK, "n", "edited")).versions()).hasSize(round);
+        assertThat(
+                        any().member()
+                                .storedConfigs()
+                                .history(DocumentKey.group(BANK, "n", "edited"))
+                                .versions())
+                .hasSize(round);
     }
 
     private void start() {
@@ -90,17 +103,31 @@ final class TeamCanariesTest {
                 page -> {
                     page.alerts().stream()
                             .filter(alert -> alert.labels().get("tenant").equals(BANK.name()))
-                            .forEach(alert -> paged.putIfAbsent(alert.name() + alert.labels().get("round"), page.now()));
+                            .forEach(alert ->
+                                    paged.putIfAbsent(
+                                            alert.name() + alert.labels().get("round"),
+                                            page.now()));
                     return new Delivery.Delivered(Map.of(), "ok");
                 };
         var integrations = List.of(new Integration("webhook", 0, true, notifier));
-        cluster.setup.notifiers = (_, routing) -> routing.pipeline().withReceivers(
-                routing.pipeline().receivers().stream().map(each -> new Receiver(each.name(), integrations)).toList());
+        cluster.setup.notifiers =
+                (_, routing) ->
+                        routing.pipeline()
+                                .withReceivers(
+                                        routing.pipeline().receivers().stream()
+                                                .map(each ->
+                                                        new Receiver(each.name(), integrations))
+                                                .toList());
         cluster.setup.hasTenants = true;
         cluster.setup.configuration = SimSetup.configuration(ROUTES, "{}", "groups: []");
         cluster.startAll();
         cluster.time.advance(Duration.ofSeconds(30));
-        assertThat(putGroup(BANK, "canary", "interval: 1s, rules: [{alert: Rule, expr: requests > 0}]")).isTrue();
+        assertThat(
+                        putGroup(
+                                BANK,
+                                "canary",
+                                "interval: 1s, rules: [{alert: Rule, expr: requests > 0}]"))
+                .isTrue();
         cluster.time.advance(ROUND);
     }
 
@@ -112,14 +139,17 @@ final class TeamCanariesTest {
         cluster.time.advance(Duration.ofSeconds(1));
         assertThat(canaries())
                 .as(step)
-                .zipSatisfy(quiet, (delay, usual) -> assertThat(delay).isLessThan(usual.plus(TOLERANCE)));
+                .zipSatisfy(
+                        quiet,
+                        (delay, usual) -> assertThat(delay).isLessThan(usual.plus(TOLERANCE)));
     }
 
     /// The time from a posted alert, and from a sample, to its page. The bank also edits a group.
     private List<Duration> canaries() {
         Instant start = cluster.time.now();
         post(BANK, "Posted", ++round);
-        Labels series = Labels.of("__name__", "requests", "round", "" + round, "tenant", BANK.name());
+        Labels series =
+                Labels.of("__name__", "requests", "round", "" + round, "tenant", BANK.name());
         var _ = any().write(List.of(new Sample(series, start.toEpochMilli(), 1)));
         assertThat(putGroup(BANK, "edited", "limit: " + round)).isTrue();
         cluster.time.advance(ROUND);
@@ -132,7 +162,10 @@ final class TeamCanariesTest {
 
     private void post(Tenant tenant, String name, int number) {
         Labels labels = Labels.of("alertname", name, "round", "" + number, "tenant", tenant.name());
-        var _ = any().post(now -> new Alert(labels, Labels.EMPTY, now, now.plusSeconds(3600), now, "", false));
+        var _ =
+                any().post(now ->
+                        new Alert(
+                                labels, Labels.EMPTY, now, now.plusSeconds(3600), now, "", false));
     }
 
     private boolean putGroup(Tenant tenant, String name, String keys) {

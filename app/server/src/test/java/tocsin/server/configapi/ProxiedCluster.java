@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import tocsin.ports.FreePort;
+import tocsin.server.MainProcess;
 import tocsin.server.fixture.TestMember;
 
 import java.io.IOException;
@@ -47,18 +48,48 @@ final class ProxiedCluster implements AutoCloseable {
                     "transfer-encoding");
 
     private final Path folder;
+    private final Launcher launcher;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final HttpServer proxy =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final List<String> web;
     private final List<String> mesh;
-    private final NavigableMap<Integer, TestMember> running = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Integer, Runnable> running = new ConcurrentSkipListMap<>();
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicInteger writes = new AtomicInteger();
     private final List<String> pages = new CopyOnWriteArrayList<>();
 
+    /// Starts a member, and returns what stops it.
+    private interface Launcher {
+        Runnable start(List<String> flags) throws Exception;
+    }
+
     ProxiedCluster(Path folder, int members) throws Throwable {
+        this(folder, members, flags -> TestMember.start(flags)::close);
+    }
+
+    /// Members that are processes, so that each has its own heap.
+    static ProxiedCluster ofProcesses(Path folder, int members, String heap) throws Throwable {
+        return new ProxiedCluster(
+                folder,
+                members,
+                flags -> {
+                    Process process =
+                            new ProcessBuilder(
+                                            MainProcess.withHeap(
+                                                    heap, flags.toArray(String[]::new)))
+                                    .redirectErrorStream(true)
+                                    .redirectOutput(
+                                            ProcessBuilder.Redirect.appendTo(
+                                                    folder.resolve("log").toFile()))
+                                    .start();
+                    return () -> process.destroyForcibly().onExit().join();
+                });
+    }
+
+    private ProxiedCluster(Path folder, int members, Launcher launcher) throws Throwable {
+        this.launcher = launcher;
         this.folder = folder;
         web = Stream.generate(() -> "127.0.0.1:" + FreePort.find()).limit(members).toList();
         mesh = Stream.generate(() -> "127.0.0.1:" + FreePort.find()).limit(members).toList();
@@ -90,10 +121,15 @@ final class ProxiedCluster implements AutoCloseable {
                   both: {token: both-0123456789abcdef, role: editor, scope: {tenant: [shop, bank]}}
                   reader: {token: reader-0123456789abcdef, role: viewer}
                 """);
-        for (int i = 0; i < members; i++) {
-            start(i, true);
+        try {
+            for (int i = 0; i < members; i++) {
+                start(i, true);
+            }
+            awaitSettled();
+        } catch (Throwable e) {
+            close();
+            throw e;
         }
-        awaitSettled();
     }
 
     void start(int member, boolean api) throws Exception {
@@ -115,11 +151,11 @@ final class ProxiedCluster implements AutoCloseable {
         mesh.stream()
                 .filter(_ -> mesh.size() > 1)
                 .forEach(peer -> flags.add("--cluster.peer=" + peer));
-        running.put(member, TestMember.start(flags));
+        running.put(member, launcher.start(flags));
     }
 
     void stop(int member) {
-        running.remove(member).close();
+        running.remove(member).run();
     }
 
     Path data(int member) {
@@ -221,7 +257,7 @@ final class ProxiedCluster implements AutoCloseable {
     @Override
     public void close() {
         http.close();
-        running.values().forEach(TestMember::close);
+        running.values().forEach(Runnable::run);
         proxy.stop(0);
     }
 }

@@ -1,6 +1,5 @@
 package tocsin.server.cli.kubernetes;
 
-import java.text.Normalizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -107,9 +107,11 @@ final class Manifests implements References {
 
     private boolean isRead(String kind, String apiVersion, YamlNode document) {
         String letters = Normalizer.normalize(kind, Normalizer.Form.NFKC).replaceAll("\\P{L}", "");
-for (ObjectKind known : ObjectKind.values()) {
-if (known.title().equalsIgnoreCase(letters) && !known.title().equals(kind)) { problems.add(document, "kind must be written as " + known.title()); }
-if (known.title().equals(kind)) {
+        for (ObjectKind known : ObjectKind.values()) {
+            if (known.title().equalsIgnoreCase(letters) && !known.title().equals(kind)) {
+                problems.add(document, "kind must be written as " + known.title());
+            }
+            if (known.title().equals(kind)) {
                 List<String> versions =
                         known.versions().stream().map(each -> ObjectKind.GROUP + each).toList();
                 if (!versions.contains(apiVersion)) {

@@ -340,7 +340,10 @@ class ManifestsTest {
         String one = routes("shop", "a", CHAT);
         assertThat(run("check", one + one).err()).contains("all.yaml:7", "shop/a is defined twice");
         assertThat(run("check", one.replace("v1alpha1", "v1")).err()).contains("apiVersion must");
-assertThat(run("check", one + one.replace("AlertmanagerConfig", "alertmanagerconfig")).err()).contains("kind must be written as AlertmanagerConfig");
+        assertThat(
+                        run("check", one + one.replace("AlertmanagerConfig", "alertmanagerconfig"))
+                                .err())
+                .contains("kind must be written as AlertmanagerConfig");
         assertThat(run("check", SECRET).err()).contains("found no PrometheusRule");
         assertThat(run("check", one, "--base-object=a").err()).contains("--own-namespace");
     }
