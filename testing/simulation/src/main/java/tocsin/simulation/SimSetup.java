@@ -75,6 +75,9 @@ final class SimSetup {
     /// The members that have no protocol capabilities, like release 0.1.0.
     Set<String> legacy = Set.of();
 
+    /// Whether a member has the flag `--web.enable-config-api`.
+    boolean hasTenants;
+
     Duration peerTimeout = ClusterTiming.DEFAULT.peerTimeout();
     Duration lookback = EngineOptions.SERVER.lookback();
     Optional<ReplicationSettings> replication =
@@ -153,6 +156,7 @@ final class SimSetup {
                         pipeline.maxGroups(),
                         pipeline.maxSilences(),
                         pipeline.maxSilenceBytes()),
-                false);
+                false,
+                hasTenants);
     }
 }

@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +106,11 @@ final class Manifests implements References {
     }
 
     private boolean isRead(String kind, String apiVersion, YamlNode document) {
+        String letters = Normalizer.normalize(kind, Normalizer.Form.NFKC).replaceAll("\\P{L}", "");
         for (ObjectKind known : ObjectKind.values()) {
+            if (known.title().equalsIgnoreCase(letters) && !known.title().equals(kind)) {
+                problems.add(document, "kind must be written as " + known.title());
+            }
             if (known.title().equals(kind)) {
                 List<String> versions =
                         known.versions().stream().map(each -> ObjectKind.GROUP + each).toList();
