@@ -3,6 +3,7 @@ package tocsin.config;
 import tocsin.http.HttpSettings;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.group.SourceGroups;
 
 import java.net.URI;
@@ -147,6 +148,25 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
                         language(group).readsLogs() && usual.compareTo(LOGS_OFFSET) < 0
                                 ? LOGS_OFFSET
                                 : usual);
+    }
+
+    /// Gives the groups on logs their default offset, and the interval that their queries need.
+    public List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups, RuleSettings settings) {
+        return groups.stream()
+                .map(group -> language(group).readsLogs() ? withDefaults(group, settings) : group)
+                .toList();
+    }
+
+    private RuleGroupSpec withDefaults(RuleGroupSpec group, RuleSettings settings) {
+        return new RuleGroupSpec(
+                group.file(),
+                group.name(),
+                Optional.of(group.interval().orElse(settings.interval())),
+                Optional.of(queryOffset(group, settings.queryOffset())),
+                group.limit(),
+                group.rules(),
+                group.scope(),
+                group.extensions());
     }
 
     /// The storage with this name; empty for the embedded store.

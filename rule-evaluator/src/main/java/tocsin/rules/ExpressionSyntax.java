@@ -23,6 +23,29 @@ public interface ExpressionSyntax {
         return this;
     }
 
+    /// The syntax of a language that only its server parses.
+    static ExpressionSyntax unparsed(QueryLanguage language) {
+        return new ExpressionSyntax() {
+            @Override
+            public void check(String text) {}
+
+            @Override
+            public boolean readsLogs() {
+                return language.readsLogs();
+            }
+        };
+    }
+
+    /// Whether the expressions query logs.
+    default boolean readsLogs() {
+        return false;
+    }
+
+    /// Whether a valid template calls the function `logs`.
+    default boolean quotesLogs(String template) {
+        return false;
+    }
+
     /// Validates a template of an alerting rule.
     ///
     /// @throws IllegalArgumentException with the same message as Prometheus

@@ -115,7 +115,8 @@ public final class RuleFile {
                 unknown == Unknown.REFUSED
                         ? RuleDialects.extensions(fields)
                         : RuleGroupSpec.Extensions.NONE;
-        ExpressionSyntax language = _ -> {};
+        // A group without a storage gets one error, and none for each of its rules.
+        ExpressionSyntax language = ExpressionSyntax.unparsed(QueryLanguage.LOGSQL);
         try {
             language = syntax.ofGroup(file, name, extensions);
         } catch (IllegalArgumentException e) {
@@ -149,13 +150,21 @@ public final class RuleFile {
         String expression = expression(fields, place, language);
         var labels = new LinkedHashMap<>(groupLabels);
         labels.putAll(labels(fields));
+        if (record.isPresent()) {
+            checkNoAnnotations(fields, place, language);
+        }
         RuleSpec rule =
                 record.isPresent()
                         ? recording(fields, place, record.get(), expression, labels)
                         : alerting(fields, alert.orElse(""), expression, labels);
         if (rule instanceof RuleSpec.Alerting alerting) {
-            templates(fields, place + "label", alerting.name(), labels);
-            templates(fields, place + "annotation", alerting.name(), alerting.annotations());
+            templates(fields, place + "label", alerting.name(), labels, false);
+            templates(
+                    fields,
+                    place + "annotation",
+                    alerting.name(),
+                    alerting.annotations(),
+                    language.readsLogs());
         }
         if (unknown == Unknown.REFUSED) {
             RuleDialects.checkRule(fields);
@@ -179,10 +188,19 @@ public final class RuleFile {
     }
 
     private void templates(
-            Fields fields, String place, String alert, SequencedMap<String, String> texts) {
+            Fields fields,
+            String place,
+            String alert,
+            SequencedMap<String, String> texts,
+            boolean mayQuoteLogs) {
         texts.forEach((name, text) -> {
             try (var _ = RequestMemory.temporary()) {
                 syntax.checkTemplate(alert, text);
+                if (!mayQuoteLogs && syntax.quotesLogs(text)) {
+                    throw new IllegalArgumentException(
+                            "the function \"logs\" works only in the annotations of a rule on"
+                                    + " logs");
+                }
             } catch (IllegalArgumentException e) {
                 fields.problem(
                         place.endsWith("label") ? "labels" : "annotations",
@@ -198,9 +216,6 @@ public final class RuleFile {
             String expression,
             SequencedMap<String, String> labels) {
         // Prometheus accepts empty values, which have no effect.
-        if (!fields.textMap("annotations").isEmpty()) {
-            noneOf("annotations", fields, place);
-        }
         for (String key : List.of("for", "keep_firing_for")) {
             if (fields.duration(key).filter(Duration::isPositive).isPresent()) {
                 noneOf(key, fields, place);
@@ -216,6 +231,23 @@ public final class RuleFile {
             fields.problem("record", place + "invalid recording rule name: " + name);
         }
         return new RuleSpec.Recording(name, expression, labels, fields.node().line());
+    }
+
+    /// vmalert accepts them, and its examples of rules on logs have some.
+    private void checkNoAnnotations(Fields fields, String place, ExpressionSyntax language) {
+        if (fields.textMap("annotations").isEmpty()) {
+            return;
+        }
+        if (language.readsLogs()) {
+            problems.warn(
+                    new Problems.Problem(
+                            file,
+                            fields.node().line(),
+                            "annotations",
+                            place + "has no effect in a recording rule"));
+        } else {
+            noneOf("annotations", fields, place);
+        }
     }
 
     private static void noneOf(String key, Fields fields, String place) {

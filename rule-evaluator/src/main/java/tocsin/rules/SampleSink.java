@@ -6,6 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Receives rule results: the embedded store or remote write.
 public interface SampleSink {
@@ -27,6 +28,12 @@ public interface SampleSink {
     /// Whether all members read these samples, so that only a group's owner needs to evaluate it.
     default boolean isShared() {
         return false;
+    }
+
+    /// Returns a test of whether everything appended so far has left this member's queue. Neither
+    /// blocks.
+    default BooleanSupplier whenSent() {
+        return () -> true;
     }
 
     /// The sink of a group's storage.

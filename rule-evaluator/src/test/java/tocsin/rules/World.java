@@ -50,6 +50,13 @@ final class World implements Expressions, SampleSink, Replication {
     Duration pace = Duration.ofSeconds(45);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
     final Map<String, Long> read = new HashMap<>();
+
+    /// Replaces the expressions that `results` gives.
+    Expressions expressions = this;
+
+    TemplateExpander templates =
+            (text, data) -> text.replace("{{ $value }}", String.valueOf(data.value()));
+
     private Runnable ownersChanged = () -> {};
     RuleManager manager = manager();
 
@@ -59,10 +66,10 @@ final class World implements Expressions, SampleSink, Replication {
                         member,
                         task -> loop.after(slow ? pace : Duration.ZERO, task),
                         this,
-                        this,
+                        expressions,
                         this,
                         alerts::addAll,
-                        (text, data) -> text.replace("{{ $value }}", String.valueOf(data.value())),
+                        templates,
                         ownership(),
                         new RuleMetrics(new PrometheusRegistry()));
         var settings =

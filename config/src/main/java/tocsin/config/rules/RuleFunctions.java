@@ -10,6 +10,7 @@ import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
 import tocsin.rules.ExpressionLink;
+import tocsin.rules.internal.group.LogsFunction;
 
 import java.net.URI;
 import java.time.Duration;
@@ -59,6 +60,7 @@ final class RuleFunctions {
     }
 
     private static void addTexts(Map<String, GoFunction> all) {
+        all.put("logs", GoFunction.of(RuleFunctions::logs, STRING, GoType.INT));
         all.put("safeHtml", TextFunctions.of(text -> text));
         all.put("title", TextFunctions.of(RuleFunctions::title));
         all.put(
@@ -71,6 +73,11 @@ final class RuleFunctions {
         all.put("stripPort", TextFunctions.of(text -> HostText.of(text).host()));
         all.put("stripDomain", TextFunctions.of(text -> HostText.of(text).withoutDomain()));
         all.put("parseDuration", GoFunction.of(args -> Value.of(seconds(text(args[0]))), STRING));
+    }
+
+    private static Value logs(Value[] args) {
+        long limit = ((Value.Int) Value.unbox(args[1])).value();
+        return Value.of(LogsFunction.current().lines(text(args[0]), limit));
     }
 
     private static void addNumbers(Map<String, GoFunction> all) {

@@ -22,6 +22,7 @@ import tocsin.rules.TemplateExpander;
 import tocsin.rules.internal.group.SourceGroups;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,11 @@ public final class RuleTemplates implements TemplateExpander {
             }
 
             @Override
+            public boolean quotesLogs(String template) {
+                return template.contains("logs") && !parsesWithoutLogs(template);
+            }
+
+            @Override
             public void checkTemplate(String alert, String text) {
                 try {
                     TemplateSet.of(functions).with("__alert_" + alert, PREAMBLE + text);
@@ -135,6 +141,17 @@ public final class RuleTemplates implements TemplateExpander {
                 }
             }
         };
+    }
+
+    private static boolean parsesWithoutLogs(String template) {
+        var others = new HashMap<>(RuleFunctions.all(""));
+        others.remove("logs");
+        try {
+            TemplateSet.of(Functions.BUILT_IN.with(others)).with("", PREAMBLE + template);
+            return true;
+        } catch (TemplateException _) {
+            return false;
+        }
     }
 
     private record Parsed(String name, String text) {}

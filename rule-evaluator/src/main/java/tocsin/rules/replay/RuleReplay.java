@@ -21,6 +21,7 @@ import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.replay.internal.OpaqueSource;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,7 @@ public final class RuleReplay {
                         memory);
         loop.settle();
         this.rules = opened.join();
-        this.reach = reach(parts);
+        this.reach = reach(parts, historyOf);
         use(first);
     }
 
@@ -119,9 +120,12 @@ public final class RuleReplay {
         updated.join();
     }
 
-    private static Duration reach(Parts parts) {
+    private static Duration reach(Parts parts, Function<RuleGroupSpec, SeriesSource> historyOf) {
         double most = 0;
         for (RuleGroupSpec group : parts.groups()) {
+            if (historyOf.apply(group) instanceof OpaqueSource) {
+                continue;
+            }
             for (RuleSpec rule : group.rules()) {
                 var expr = Parser.parse(rule.expression(), parts.options().parser());
                 most = Math.max(most, Reach.seconds(expr, parts.options().lookback()));

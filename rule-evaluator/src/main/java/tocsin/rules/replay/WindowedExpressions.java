@@ -16,6 +16,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.PromqlExpressions;
+import tocsin.rules.replay.internal.OpaqueSource;
 import tocsin.rules.replay.internal.QuerySource;
 import tocsin.rules.replay.internal.RemoteSource;
 
@@ -79,6 +80,14 @@ public final class WindowedExpressions implements Expressions {
 
     @Override
     public Expression compile(String text) {
+        if (history instanceof OpaqueSource server) {
+            boolean byRange =
+                    server.maxEvaluations().isEmpty() && !text.matches("(?s).*@\\s*(start|end).*");
+            return new Windowed(
+                    server.expressions().compile(text),
+                    rangeQuery(text, text),
+                    byRange ? FIRST_STEPS : 1);
+        }
         Expression local = single.compile(text);
         if (!local.selectors().stream().allMatch(this::isHistory)) {
             return local;
@@ -91,7 +100,14 @@ public final class WindowedExpressions implements Expressions {
         // `@ start()` and `@ end()` depend on the query's range.
         return plain.canonical().contains("@ ")
                 ? plain
-                : new Windowed(plain, rangeQuery(text, local.canonical()));
+                : new Windowed(plain, rangeQuery(text, local.canonical()), FIRST_STEPS);
+    }
+
+    @Override
+    public Expression probe() {
+        return history instanceof OpaqueSource server
+                ? server.expressions().probe()
+                : Expressions.super.probe();
     }
 
     /// Whether a selector can match none of the metrics that the replay writes.
@@ -144,10 +160,12 @@ public final class WindowedExpressions implements Expressions {
         private final MemoryLease memory = windows.lease();
         private long from;
         private long step;
-        private int steps = FIRST_STEPS;
+        private int steps;
         private List<List<Sample>> window = List.of();
 
-        private Windowed(Expression plain, RangeQuery query) {
+        /// @param steps the length of the first window; 1 for instant queries alone
+        private Windowed(Expression plain, RangeQuery query, int steps) {
+            this.steps = steps;
             this.plain = plain;
             this.query = query;
         }
@@ -179,6 +197,11 @@ public final class WindowedExpressions implements Expressions {
             return place < 0
                     ? plain.answer(atMillis)
                     : new Answer(window.get(place), OptionalLong.empty());
+        }
+
+        @Override
+        public boolean hasData(long atMillis) throws EvaluationException {
+            return place(atMillis) >= 0 || plain.hasData(atMillis);
         }
 
         private int place(long atMillis) {

@@ -253,7 +253,8 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         };
     }
 
-    /// The sink for this member's own metrics. Like [#own], but peers receive all of it.
+    /// The sink for what this member alone writes, such as its own metrics. Like [#own], but peers
+    /// receive all of it.
     public SampleSink ownMetrics(InstantSource clock) {
         return samples -> append(head.metricsBatch(clock.millis()), samples);
     }

@@ -9,6 +9,7 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
+import tocsin.storage.remote.internal.LogsQl;
 import tocsin.storage.remote.internal.QueryResponse;
 import tocsin.storage.remote.internal.RemoteErrors;
 
@@ -23,6 +24,8 @@ import java.util.Optional;
 
 /// The requests and responses of VictoriaLogs and Loki, whose results are vectors.
 final class LogQueries {
+    static final String LOKI_RANGE_PATH = "loki/api/v1/query_range";
+
     private static final String TIME = "_time";
 
     private LogQueries() {}
@@ -46,69 +49,48 @@ final class LogQueries {
             throws EvaluationException {
         // Loki would take a number for nanoseconds.
         String form = "query=" + encoded(query) + "&time=" + encoded(at.toString());
-        if (language == QueryLanguage.LOGQL) {
-            if (team.isPresent()) {
-                throw new EvaluationException(
-                        "a team's rules on Loki need a storage with multi_tenant");
-            }
-            return form;
-        }
+
         // Without a range it would read all logs, and with both, the shorter one would apply.
-        if (!hasTimeFilter(query)) {
-            form +=
-                    "&start="
-                            + encoded(at.minus(interval).toString())
-                            + "&end="
-                            + encoded(at.toString());
+        if (language == QueryLanguage.LOGSQL && !LogsQl.hasTimeFilter(query)) {
+            form += range(at.minus(interval), at);
         }
-        if (team.isPresent()) {
-            String filter =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put(team.get().label(), team.get().onlyValue().orElseThrow())
-                            .toString();
-            form += "&extra_filters=" + encoded(filter);
+        return form + confinement(language, team);
+    }
+
+    static String range(Instant from, Instant to) {
+        return "&start=" + encoded(from.toString()) + "&end=" + encoded(to.toString());
+    }
+
+    /// The parameter that confines a query to a team.
+    ///
+    /// @throws EvaluationException if the server has none
+    static String confinement(QueryLanguage language, Optional<Scope> team)
+            throws EvaluationException {
+        if (team.isEmpty()) {
+            return "";
         }
-        return form;
+        if (language == QueryLanguage.LOGQL) {
+            throw new EvaluationException(
+                    "a team's rules on Loki need a storage with multi_tenant");
+        }
+        String filter =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put(team.get().label(), team.get().onlyValue().orElseThrow())
+                        .toString();
+        return "&extra_filters=" + encoded(filter);
     }
 
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /// Whether LogsQL has `_time:` before its first pipe, and outside quotes and comments.
-    static boolean hasTimeFilter(String query) {
-        int depth = 0;
-        for (int i = 0; i < query.length(); i++) {
-            char next = query.charAt(i);
-            if (next == '"' || next == '\'' || next == '`' || next == '#') {
-                i = endOfText(query, i);
-            } else if (next == '(' || next == ')') {
-                depth += next == '(' ? 1 : -1;
-            } else if (next == '|' && depth <= 0) {
-                return false;
-            } else if (query.startsWith(TIME + ":", i)
-                    && (i == 0 || !isInName(query.charAt(i - 1)))) {
-                return true;
-            }
+    /// Every 4xx that is not retried is about the query.
+    static void requireAccepted(String server, Transport.Answer answer) throws EvaluationException {
+        if (answer.status() / 100 == 4) {
+            throw new EvaluationException(
+                    server + ": " + RemoteErrors.describe(answer.status(), answer.body()));
         }
-        return false;
-    }
-
-    private static boolean isInName(char character) {
-        return Character.isLetterOrDigit(character) || character == '_' || character == '.';
-    }
-
-    /// The index of what closes a quoted text or a comment.
-    private static int endOfText(String query, int start) {
-        char opening = query.charAt(start);
-        char closing = opening == '#' ? '\n' : opening;
-        boolean escapes = opening == '"' || opening == '\'';
-        int i = start + 1;
-        while (i < query.length() && query.charAt(i) != closing) {
-            i += escapes && query.charAt(i) == '\\' ? 2 : 1;
-        }
-        return i;
     }
 
     /// @throws IOException if it is no response of the API, so that another server may do better
@@ -120,19 +102,7 @@ final class LogQueries {
             PartialAnswers partial,
             long atMillis)
             throws IOException, EvaluationException {
-        QueryResponse response = QueryResponse.of(answer.body());
-        if (!response.isSuccess()) {
-            String failure = RemoteErrors.describe(answer.status(), answer.body());
-            if (answer.status() / 100 == 4) {
-                throw new EvaluationException(server + ": " + failure);
-            }
-            throw new IOException(failure);
-        }
-        for (String warning : response.warnings()) {
-            if (partial == PartialAnswers.FAIL && warning.endsWith("returning partial results")) {
-                throw new EvaluationException(server + ": partial response: " + warning);
-            }
-        }
+        QueryResponse response = complete(server, answer, partial);
         if (!List.of("vector", "scalar").contains(response.resultType())) {
             throw new EvaluationException(
                     server + ": the expression selects lines; a rule must count or aggregate them");
@@ -157,6 +127,41 @@ final class LogQueries {
             }
         }
         return samples;
+    }
+
+    /// Reads Loki's response to a range query.
+    static List<Sample> readRange(String server, Transport.Answer answer, PartialAnswers partial)
+            throws IOException, EvaluationException {
+        QueryResponse response = complete(server, answer, partial);
+        if (!response.resultType().equals("matrix")) {
+            throw new EvaluationException(server + ": the result is not a matrix");
+        }
+        var samples = new ArrayList<Sample>();
+        response.forEachSeries(series ->
+                series.points()
+                        .forEach(point ->
+                                samples.add(
+                                        new Sample(
+                                                series.labels(),
+                                                point.millis(),
+                                                point.numberOrNaN()))));
+        return samples;
+    }
+
+    private static QueryResponse complete(
+            String server, Transport.Answer answer, PartialAnswers partial)
+            throws IOException, EvaluationException {
+        requireAccepted(server, answer);
+        QueryResponse response = QueryResponse.of(answer.body());
+        if (!response.isSuccess()) {
+            throw new IOException(RemoteErrors.describe(answer.status(), answer.body()));
+        }
+        for (String warning : response.warnings()) {
+            if (partial == PartialAnswers.FAIL && warning.endsWith("returning partial results")) {
+                throw new EvaluationException(server + ": partial response: " + warning);
+            }
+        }
+        return response;
     }
 
     private static Labels asInVmalert(Labels fields) throws EvaluationException {

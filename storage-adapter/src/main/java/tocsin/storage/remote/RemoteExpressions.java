@@ -23,6 +23,7 @@ import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.LogExpression;
 import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.promql.Selectors;
 import tocsin.storage.remote.internal.QueryRequest;
@@ -189,7 +190,7 @@ public final class RemoteExpressions implements Expressions {
     @Override
     public Expression compile(String text) {
         if (dialect.language().readsLogs()) {
-            return new Unparsed(text);
+            return new OnLogs(text);
         }
         Expr written;
         try {
@@ -211,7 +212,15 @@ public final class RemoteExpressions implements Expressions {
                 : Expressions.super.probe();
     }
 
-    private final class Unparsed implements Expression {
+    /// A server does not say whether a query found samples, so asking again would show nothing.
+    private abstract static class OnServer implements Expression {
+        @Override
+        public boolean hasData(long atMillis) {
+            return true;
+        }
+    }
+
+    private final class Unparsed extends OnServer {
         private final String query;
 
         Unparsed(String query) {
@@ -225,12 +234,40 @@ public final class RemoteExpressions implements Expressions {
 
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
+            return request(QueryRequest.instant(query, Instant.ofEpochMilli(atMillis)), false);
+        }
+    }
+
+    private final class OnLogs extends OnServer implements LogExpression {
+        private final QueryLanguage language = dialect.language();
+        private final String text;
+
+        OnLogs(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String canonical() {
+            return text.strip();
+        }
+
+        @Override
+        public List<String> lines(
+                String query, Instant from, Instant to, int limit, Duration timeout)
+                throws EvaluationException {
+            String form =
+                    LogLines.form(language, query, from, to, limit)
+                            + LogQueries.confinement(language, selected);
+            Duration each = timeout.dividedBy(settings.servers().size()).plusMillis(1);
+            return request(
+                    server -> post(server, LogLines.path(language), form, each),
+                    (server, response) -> LogLines.read(language, server, response, limit));
+        }
+
+        @Override
+        public List<Sample> evaluate(long atMillis) throws EvaluationException {
             Instant at = Instant.ofEpochMilli(atMillis);
-            QueryLanguage language = dialect.language();
-            if (!language.readsLogs()) {
-                return request(QueryRequest.instant(query, at), false);
-            }
-            String form = LogQueries.form(language, query, at, dialect.interval(), selected);
+            String form = LogQueries.form(language, text, at, dialect.interval(), selected);
             return request(
                     server -> post(server, LogQueries.path(language), form),
                     (server, response) ->
@@ -245,12 +282,11 @@ public final class RemoteExpressions implements Expressions {
     }
 
     @FunctionalInterface
-    private interface Reading {
-        List<Sample> read(String server, Transport.Answer response)
-                throws IOException, EvaluationException;
+    private interface Reading<T> {
+        T read(String server, Transport.Answer response) throws IOException, EvaluationException;
     }
 
-    private final class Remote implements Expression {
+    private final class Remote extends OnServer {
         private final Expr expression;
         private final String query;
         private final List<List<Matcher>> selectors;
@@ -293,13 +329,39 @@ public final class RemoteExpressions implements Expressions {
         return new QueryHistory(withTenants().confinedTo(scope), true);
     }
 
+    /// The past for a group whose expressions must reach the server as they are written.
+    public SeriesSource historyOfGroup(RuleGroupSpec group) {
+        RemoteExpressions own = with(dialect.of(group));
+        return new OpaqueHistory(
+                new QueryHistory(
+                        group.scope().map(own::confinedTo).orElse(own),
+                        multiTenant && group.scope().isPresent()),
+                dialect.language());
+    }
+
     /// Runs an instant query whose result is a matrix.
     List<Sample> matrix(String query, long atMillis) throws EvaluationException {
+        if (dialect.language().readsLogs()) {
+            throw new EvaluationException("a storage of logs has no series");
+        }
         return request(QueryRequest.instant(query, Instant.ofEpochMilli(atMillis)), true);
     }
 
     List<Sample> range(String query, long from, long to, long step) throws EvaluationException {
         String seconds = BigDecimal.valueOf(step, 3).toPlainString();
+        if (dialect.language() == QueryLanguage.LOGQL) {
+            String form =
+                    "query="
+                            + LogQueries.encoded(query)
+                            + LogQueries.range(Instant.ofEpochMilli(from), Instant.ofEpochMilli(to))
+                            + "&step="
+                            + seconds
+                            + LogQueries.confinement(QueryLanguage.LOGQL, selected);
+            return request(
+                    server -> post(server, LogQueries.LOKI_RANGE_PATH, form),
+                    (server, response) ->
+                            LogQueries.readRange(server, response, settings.partial()));
+        }
         return request(
                 QueryRequest.range(
                         query, Instant.ofEpochMilli(from), Instant.ofEpochMilli(to), seconds),
@@ -314,7 +376,7 @@ public final class RemoteExpressions implements Expressions {
                         QueryAnswer.read(server, response, settings.partial(), matrix));
     }
 
-    private List<Sample> request(Call call, Reading reading) throws EvaluationException {
+    private <T> T request(Call call, Reading<T> reading) throws EvaluationException {
         var failures = new StringBuilder();
         for (URI server : settings.servers()) {
             try {
@@ -333,7 +395,7 @@ public final class RemoteExpressions implements Expressions {
         throw new EvaluationException("query failed on all servers: " + failures);
     }
 
-    private List<Sample> parse(URI server, Transport.Answer response, Reading reading)
+    private <T> T parse(URI server, Transport.Answer response, Reading<T> reading)
             throws IOException, EvaluationException {
         try (MemoryLease lease = memory.lease()) {
             lease.grow(PARSED_SIZE * response.body().length);
@@ -368,13 +430,18 @@ public final class RemoteExpressions implements Expressions {
     }
 
     private Transport.Answer post(URI server, String endpoint, String form) throws IOException {
+        return post(server, endpoint, form, settings.timeout());
+    }
+
+    private Transport.Answer post(URI server, String endpoint, String form, Duration timeout)
+            throws IOException {
         var headers = new HashMap<>(dialect.keys().headers());
         headers.putAll(HEADERS);
         return transport.post(
                 StorageUrls.resolve(server, endpoint, null),
                 headers,
                 (form + dialect.parameters()).getBytes(StandardCharsets.UTF_8),
-                settings.timeout());
+                timeout);
     }
 
     private static EvaluationException tooLarge(MemoryLimitException cause) {

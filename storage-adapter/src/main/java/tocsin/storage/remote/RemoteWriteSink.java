@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /// Sends rule results by remote write from a durable queue. Samples are acknowledged once on disk,
 /// and retried in series order until the target accepts or permanently rejects them. A crash can
@@ -46,6 +47,11 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
 
     private volatile Transport transport;
     private volatile RemoteWriteMetrics.OfTarget metrics;
+
+    /// The queue's message numbers, for other threads.
+    private volatile long nextMessage;
+
+    private volatile long oldestMessage;
 
     private final WriteQueue queue;
     private Sharding sharding;
@@ -102,7 +108,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         sink.queue.recovered();
         sink.metrics.shards().set(settings.minShards());
         sink.metrics.desired().set(settings.minShards());
-        loop.execute(sink::updatePendingMetric);
+        loop.execute(sink::queueChanged);
         loop.execute(sink::send);
         loop.after(DESCRIBE, sink::describe);
         loop.after(Sharding.UPDATE, sink::reshard);
@@ -137,6 +143,12 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     @Override
     public boolean isShared() {
         return true;
+    }
+
+    @Override
+    public BooleanSupplier whenSent() {
+        long end = nextMessage;
+        return () -> oldestMessage >= end;
     }
 
     @Override
@@ -226,7 +238,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         }
         Queued queued = queue.expect(epoch, part.shard(), samples, part.newest(), part.message());
         sharding.arrived(samples);
-        updatePendingMetric();
+        queueChanged();
         log.append(
                 queued.toRecord(),
                 failure -> loop.execute(() -> logged(epoch, queued, failure, answer)));
@@ -239,7 +251,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
             CompletableFuture<String> answer) {
         if (failure != null) {
             queue.lost(epoch, queued);
-            updatePendingMetric();
+            queueChanged();
             answer.complete("writing the remote-write queue failed: " + failure);
             return;
         }
@@ -248,8 +260,10 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         send();
     }
 
-    private void updatePendingMetric() {
+    private void queueChanged() {
         metrics.pending().set((double) queue.pending());
+        nextMessage = queue.next();
+        oldestMessage = queue.oldest();
     }
 
     /// Sends metric metadata periodically. Failures are not retried before the next period.
@@ -382,7 +396,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private void done(Lane lane, List<Queued> messages) {
         lane.done(messages);
         queue.done(messages);
-        updatePendingMetric();
+        queueChanged();
         log.append(Queued.done(messages), _ -> {});
         if (log.isWorthCompacting()) {
             log.compact(queue.all().stream().map(Queued::toRecord).toList());

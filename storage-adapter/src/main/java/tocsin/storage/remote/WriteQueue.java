@@ -144,6 +144,16 @@ final class WriteQueue {
         }
     }
 
+    /// The number that the next message will get.
+    long next() {
+        return next;
+    }
+
+    /// The number of the oldest queued message, or else of the next one.
+    long oldest() {
+        return all.isEmpty() ? next : all.firstKey();
+    }
+
     /// The number of queued samples.
     long pending() {
         return pending;

@@ -18,6 +18,7 @@ import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.LogExpression;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 
 import java.net.URI;
@@ -116,6 +117,58 @@ class DialectsTest {
     void aTimeFilterIsNotCutDown(String query) throws Exception {
         evaluate(QueryLanguage.LOGSQL, query);
         assertThat(requests).singleElement().asString().endsWith("&time=2026-01-01T00:10:00Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PROMQL", "METRICSQL", "LOGSQL"})
+    void anEmptyResultCostsNoSecondQuery(QueryLanguage language) throws Exception {
+        String query = language == QueryLanguage.PROMQL ? "up" : "up default 0";
+        assertThat(storage(language).compile(query).hasData(AT)).isTrue();
+        assertThat(requests).isEmpty();
+    }
+
+    private static List<String> lines(Expressions storage) throws EvaluationException {
+        Instant to = Instant.ofEpochMilli(AT);
+        return ((LogExpression) storage.compile("rule"))
+                .lines("error", to.minusSeconds(300), to, 2, Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aTeamQuotesItsNewestLinesFromVictoriaLogs() throws Exception {
+        body =
+                """
+                {"_time":"2026-01-01T00:09:00.5Z","_msg":"third"}
+                {"_time":"2026-01-01T00:08:00Z","_msg":"first"}
+                {"_time":"2026-01-01T00:09:00Z","_msg":"second"}
+                """;
+        assertThat(lines(ofShop(storage(QueryLanguage.LOGSQL)))).containsExactly("second", "third");
+        assertThat(requests)
+                .containsExactly(
+                        "/select/logsql/query"
+                            + " query=error&start=2026-01-01T00:05:00Z&end=2026-01-01T00:10:00Z&limit=2&extra_filters={\"namespace\":\"sh\\\"op\"}");
+    }
+
+    @Test
+    void theLinesOfLokisStreamsAreMerged() throws Exception {
+        body =
+                """
+                {"status":"success","data":{"resultType":"streams","result":[
+                {"values":[["1767226140000000002","second"]]},{"values":[["1767226140000000001","first"]]}]}}
+                """;
+        assertThat(lines(storage(QueryLanguage.LOGQL))).containsExactly("first", "second");
+        assertThat(requests)
+                .containsExactly(
+                        "/loki/api/v1/query_range"
+                            + " query=error&start=2026-01-01T00:05:00Z&end=2026-01-01T00:10:00Z&limit=2&direction=backward");
+        assertThatThrownBy(() -> lines(ofShop(storage(QueryLanguage.LOGQL))))
+                .hasMessageContaining("multi_tenant");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LOGSQL", "LOGQL"})
+    void aLoginPageIsNoLine(QueryLanguage language) {
+        body = "<html>";
+        assertThatThrownBy(() -> lines(storage(language))).isInstanceOf(EvaluationException.class);
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 class RemoteWriteSinkTest {
     @TempDir Path folder;
@@ -96,6 +97,20 @@ class RemoteWriteSinkTest {
                         "{__name__=\"r\", cluster=\"x\", n=\"0\"} 0.0",
                         "{__name__=\"r\", cluster=\"x\", n=\"1\"} 1.0",
                         "{__name__=\"r\", cluster=\"x\", n=\"2\"} 2.0");
+    }
+
+    @Test
+    void aTestOfWhatWasSentIgnoresLaterSamples() {
+        statuses.addAll(List.of(429, 204, 429));
+        RemoteWriteSink sink = sink(100);
+        append(sink, 2);
+        BooleanSupplier first = sink.whenSent();
+        append(sink, 2);
+        assertThat(first.getAsBoolean()).isFalse();
+        loop.advance(Duration.ofSeconds(8));
+
+        assertThat(first.getAsBoolean()).isTrue();
+        assertThat(sink.whenSent().getAsBoolean()).isFalse();
     }
 
     /// Decodes the accepted messages as a receiver would.

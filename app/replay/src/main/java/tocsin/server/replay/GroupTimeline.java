@@ -3,14 +3,17 @@ package tocsin.server.replay;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
+import tocsin.pipeline.DeliveryStatus;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.replay.internal.OpaqueSource;
 import tocsin.rules.replay.internal.RemoteSource;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,10 @@ final class GroupTimeline {
     private final Map<RuleGroupSpec, RuleGroupSpec> all = new LinkedHashMap<>();
 
     private final TreeSet<Labels> overLimit = new TreeSet<>();
+    private final List<String> shortened = new ArrayList<>();
+
+    /// The groups whose evaluations each cost a query.
+    private final List<RuleGroupSpec> costly = new ArrayList<>();
 
     private GroupTimeline(ReplayRun.Change change) {
         this.change = change;
@@ -54,6 +61,7 @@ final class GroupTimeline {
         List<RuleGroupSpec> selected = timeline.selected();
         if (selected.isEmpty()) {
             timeline.add(start, change.groups());
+            timeline.shorten(input);
             return timeline;
         }
         for (RuleGroupSpec group : selected) {
@@ -68,7 +76,35 @@ final class GroupTimeline {
                 start,
                 input.to(),
                 progress);
+        timeline.shorten(input);
         return timeline;
+    }
+
+    /// Starts a group later if its storage limits the number of evaluations.
+    private void shorten(ReplayRun.Input input) {
+        for (RuleGroupSpec group : all.keySet()) {
+            if (input.samples().apply(group) instanceof OpaqueSource source) {
+                source.maxEvaluations().ifPresent(max -> shorten(group, max, input));
+            }
+        }
+    }
+
+    private void shorten(RuleGroupSpec group, int evaluations, ReplayRun.Input input) {
+        Duration interval = group.interval().orElse(change.settings().interval());
+        Instant first = input.to().minus(interval.multipliedBy(evaluations)).plusMillis(1);
+        costly.add(group);
+        if (first.isAfter(groupsFrom.firstKey())) {
+            groupsFrom.put(first, at(first));
+            groupsFrom
+                    .headMap(first)
+                    .replaceAll((_, groups) ->
+                            groups.stream().filter(each -> !each.equals(group)).toList());
+        }
+        if (first.isAfter(input.from())) {
+            shortened.add(
+                    "The group %s was replayed only from %s, because each evaluation costs a query, and a rule gets at most %d"
+                            .formatted(group.name(), DeliveryStatus.time(first), evaluations));
+        }
     }
 
     private List<RuleGroupSpec> selected() {
@@ -121,12 +157,20 @@ final class GroupTimeline {
         return Objects.requireNonNull(groupsFrom.floorEntry(time)).getValue();
     }
 
+    /// The shortest interval of a running group whose evaluations each cost a query.
+    Optional<Duration> costlyInterval(Instant time) {
+        return costly.stream()
+                .filter(at(time)::contains)
+                .map(group -> group.interval().orElse(change.settings().interval()))
+                .min(Comparator.naturalOrder());
+    }
+
     Optional<Instant> changeAfter(Instant time) {
         return Optional.ofNullable(groupsFrom.higherKey(time));
     }
 
     List<String> warnings() {
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(shortened);
         var copied = new TreeSet<String>();
         all.keySet().forEach(group -> copied.add(SourceGroups.writtenFile(group.file())));
         selected().stream()

@@ -95,6 +95,40 @@ final class MissingSamples {
         return warnings;
     }
 
+    /// The results of a replay reach neither a server nor, from a group that it evaluates, other
+    /// rules. Such an expression is not parsed, so it counts as reading every name that it
+    /// contains.
+    static List<String> unreplayedInputs(ReplayRun.Input input, List<RuleGroupSpec> groups) {
+        Set<RuleGroupSpec> opaque =
+                groups.stream().filter(input::isOpaque).collect(Collectors.toSet());
+        var names = new TreeSet<String>();
+        for (RuleGroupSpec own : opaque) {
+            for (RuleGroupSpec other : groups) {
+                names.addAll(recordedAndRead(own, other));
+                names.addAll(recordedAndRead(other, own));
+            }
+        }
+        return names.isEmpty()
+                ? List.of()
+                : List.of(
+                        "Some rules read the stored samples of these metrics, not the replayed"
+                                + " ones, because only a storage can evaluate their reader or their"
+                                + " recording rule: "
+                                + String.join(", ", names));
+    }
+
+    private static List<String> recordedAndRead(RuleGroupSpec writer, RuleGroupSpec reader) {
+        return writer.rules().stream()
+                .filter(RuleSpec.Recording.class::isInstance)
+                .map(RuleSpec::name)
+                .filter(name ->
+                        reader.rules().stream()
+                                .anyMatch(rule ->
+                                        !rule.name().equals(name)
+                                                && rule.expression().contains(name)))
+                .toList();
+    }
+
     /// Leaves out metrics whose absence the expression tests.
     private static Stream<String> metrics(Expr expr) {
         return switch (Expr.bare(expr)) {

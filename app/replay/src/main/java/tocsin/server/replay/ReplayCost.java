@@ -4,7 +4,6 @@ import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.parse.Parser;
-import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.replay.ReplayReport.Run;
@@ -31,10 +30,12 @@ final class ReplayCost {
     /// Reserves what the rules will need once they are compiled.
     ///
     /// @throws tocsin.memory.MemoryLimitException if they do not fit
-    static void reserveRules(List<RuleGroupSpec> groups, ParserOptions syntax, MemoryLease memory) {
+    static void reserveRules(
+            List<RuleGroupSpec> groups, ReplayRun.Input input, MemoryLease memory) {
         var parsed = new RequestMemory(memory::grow);
         for (RuleGroupSpec group : groups) {
             memory.grow(GROUP_BYTES);
+            boolean opaque = input.isOpaque(group);
             for (RuleSpec rule : group.rules()) {
                 memory.grow(
                         RULE_BYTES
@@ -42,7 +43,9 @@ final class ReplayCost {
                                         ? templates(alerting.labels())
                                                 + templates(alerting.annotations())
                                         : 0));
-                parsed.call(() -> Parser.parse(rule.expression(), syntax));
+                if (!opaque) {
+                    parsed.call(() -> Parser.parse(rule.expression(), input.options().parser()));
+                }
             }
         }
     }

@@ -26,6 +26,7 @@ import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.replay.RuleReplay;
+import tocsin.rules.replay.internal.OpaqueSource;
 import tocsin.server.replay.ReplayReport.Episode;
 import tocsin.server.replay.ReplayReport.Notice;
 import tocsin.server.replay.ReplayReport.Pages;
@@ -105,20 +106,28 @@ public final class ReplayRun {
                 LongSupplier nanos) {
             this((RuleGroupSpec _) -> samples, recording, from, to, night, options, limits, nanos);
         }
+
+        /// Whether only its storage can evaluate a group.
+        boolean isOpaque(RuleGroupSpec group) {
+            return samples.apply(group) instanceof OpaqueSource;
+        }
+
+        /// The groups whose expressions are parsed here.
+        List<RuleGroupSpec> parsed(List<RuleGroupSpec> groups) {
+            return groups.stream().filter(group -> !isOpaque(group)).toList();
+        }
     }
 
     /// The configuration to replay.
     ///
     /// @param routing empty to replay only the rules
-    /// @param leftOut the names of the groups that only their storage can evaluate
     public record Change(
             List<RuleGroupSpec> groups,
             RuleSettings settings,
             Optional<PipelineConfig> routing,
             OnCallConfig onCall,
             List<ShiftOverride> overrides,
-            List<PerSource> perSource,
-            List<String> leftOut) {
+            List<PerSource> perSource) {
         /// Copies the lists.
         public Change {
             groups = List.copyOf(groups);
@@ -132,7 +141,7 @@ public final class ReplayRun {
                 Optional<PipelineConfig> routing,
                 OnCallConfig onCall,
                 List<ShiftOverride> overrides) {
-            this(groups, settings, routing, onCall, overrides, List.of(), List.of());
+            this(groups, settings, routing, onCall, overrides, List.of());
         }
 
         /// A configuration without schedules.
@@ -145,12 +154,12 @@ public final class ReplayRun {
 
         /// A copy with other rules.
         public Change with(List<RuleGroupSpec> others) {
-            return new Change(others, settings, routing, onCall, overrides, perSource, leftOut);
+            return new Change(others, settings, routing, onCall, overrides, perSource);
         }
 
         /// A copy with these entries of `evaluation.per_source`.
         public Change withSources(List<PerSource> entries) {
-            return new Change(groups, settings, routing, onCall, overrides, entries, leftOut);
+            return new Change(groups, settings, routing, onCall, overrides, entries);
         }
 
         /// How early rules must start to be in the right state when the range begins.
@@ -203,7 +212,7 @@ public final class ReplayRun {
                             inputMemory);
             GroupTimeline timeline =
                     GroupTimeline.of(input, change, input.from().minus(change.warmUp()), progress);
-            ReplayCost.reserveRules(timeline.all(), input.options().parser(), inputMemory);
+            ReplayCost.reserveRules(timeline.all(), input, inputMemory);
             // Rules get a budget of their own, so that closing the lease releases everything.
             ruleMemory.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
             var own = new MemoryBudget(ruleMemory.size(), Map.of());
@@ -275,7 +284,11 @@ public final class ReplayRun {
         double whole = (double) Duration.between(start, input.to()).toMillis();
         for (Instant at = start; at.isBefore(input.to()); ) {
             Optional<Instant> changes = timeline.changeAfter(at);
-            at = Collections.min(List.of(at.plus(step), changes.orElse(input.to())));
+            // A replay can be cancelled only between steps.
+            Duration costly = timeline.costlyInterval(at).orElse(step);
+            at =
+                    Collections.min(
+                            List.of(at.plus(step), at.plus(costly), changes.orElse(input.to())));
             rules.advanceTo(at);
             failures.check(rules.groups(), at);
             if (changes.equals(Optional.of(at))) {
@@ -383,13 +396,8 @@ public final class ReplayRun {
 
         var warnings = new ArrayList<>(failures.warnings());
         warnings.addAll(timeline.warnings());
-        if (!change.leftOut().isEmpty()) {
-            warnings.add(
-                    "These groups were not evaluated again, because only their storage can do that:"
-                            + " "
-                            + String.join(", ", change.leftOut()));
-        }
-        warnings.addAll(MissingSamples.warnings(input, change.groups()));
+        warnings.addAll(MissingSamples.warnings(input, input.parsed(change.groups())));
+        warnings.addAll(MissingSamples.unreplayedInputs(input, change.groups()));
         if (change.routing().isPresent()) {
             warnings.addAll(historyWarnings());
         }

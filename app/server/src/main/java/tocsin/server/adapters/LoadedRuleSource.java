@@ -77,6 +77,11 @@ public record LoadedRuleSource(
     }
 
     @Override
+    public Optional<String> window(RuleGroupSpec group, RuleSpec rule) {
+        return queries.windowOf(group, rule);
+    }
+
+    @Override
     public List<RuleSource.Value> queryBeyondScope(
             RuleGroupSpec group, String expression, Instant at) {
         return RequestScope.current().isPresent()

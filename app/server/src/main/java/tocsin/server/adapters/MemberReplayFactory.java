@@ -1,8 +1,9 @@
 package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
+import tocsin.config.Storages;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.config.storages.internal.PlainRules;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
@@ -39,7 +40,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -69,21 +69,8 @@ public record MemberReplayFactory(
         RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
         PipelineConfig runs = now.routing().pipeline();
         Optional<Scope> scope = RequestScope.current();
-        Map<Boolean, List<RuleGroupSpec>> byPlainness =
-                running().stream()
-                        .collect(
-                                Collectors.partitioningBy(group ->
-                                        group.rules().stream()
-                                                .allMatch(rule ->
-                                                        PlainRules.isPlain(
-                                                                now.own().storages(),
-                                                                group,
-                                                                rule))));
-        List<RuleGroupSpec> running = byPlainness.getOrDefault(true, List.of());
-        List<String> leftOut =
-                byPlainness.getOrDefault(false, List.of()).stream()
-                        .map(RuleGroupSpec::name)
-                        .toList();
+        Storages routed = now.own().storages();
+        List<RuleGroupSpec> running = routed.withDefaults(running(), settings);
         ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
         List<ShiftOverride> overrides =
                 rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
@@ -94,11 +81,11 @@ public record MemberReplayFactory(
                         Optional.of(runs),
                         now.onCall(),
                         overrides,
-                        now.perSource(),
-                        leftOut);
+                        now.perSource());
         long chargedBefore = RequestMemory.charged();
         List<RuleGroupSpec> groups =
-                rules.map(text -> groups(text, running, scope)).orElse(running);
+                rules.map(text -> routed.withDefaults(groups(text, running, scope), settings))
+                        .orElse(running);
         Optional<SubmittedRouting> submitted =
                 routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
         OnCallConfig onCall =
@@ -134,13 +121,7 @@ public record MemberReplayFactory(
         return new ReplayRequest(
                 input,
                 new Change(
-                        groups,
-                        settings,
-                        Optional.of(routes),
-                        onCall,
-                        overrides,
-                        now.perSource(),
-                        leftOut),
+                        groups, settings, Optional.of(routes), onCall, overrides, now.perSource()),
                 range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,
                 submitted.map(SubmittedRouting::printed),
@@ -186,7 +167,10 @@ public record MemberReplayFactory(
                 RuleFile.read(
                                 rules.file().orElse("rules"),
                                 rules.text(),
-                                RuleTemplates.checking(reader::check),
+                                new StorageSyntax(
+                                        RuleTemplates.checking(reader::check),
+                                        config.current().own().storages(),
+                                        scope.isPresent()),
                                 problems)
                         .stream()
                         .map(group -> scope.map(group::confinedTo).orElse(group))

@@ -9,6 +9,7 @@ import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.rules.RulesPart;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
@@ -51,10 +52,20 @@ public record MemberTrials(
                                 .collect(Collectors.toSet());
                     }
                 };
+        RuleGroupSpec complete = withDefaults(List.of(group)).getFirst();
         return new RuleChecker(
-                target,
+                replays.storages()
+                        .get()
+                        .opaqueTarget(complete, now.minus(data.offset(complete)))
+                        .orElse(target),
                 data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
                 group.rules());
+    }
+
+    private List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
+        return config.own()
+                .storages()
+                .withDefaults(groups, RulesPart.settings(config.own(), replays.externalUrl()));
     }
 
     private static AlertRouting routing(Configuration loaded) {
@@ -76,12 +87,14 @@ public record MemberTrials(
             throws InterruptedException {
         ReplayRequest running = replays.of(range, Optional.empty(), Optional.empty());
         Input all = running.input();
+        List<RuleGroupSpec> before = withDefaults(stored);
+        List<RuleGroupSpec> after = withDefaults(List.of(draft));
         Recording recorded = all.recording();
         var input =
                 new Input(
                         replays.storages()
                                 .get()
-                                .open(Stream.concat(stored.stream(), Stream.of(draft)).toList()),
+                                .open(Stream.concat(before.stream(), after.stream()).toList()),
                         new Recording(
                                 recorded.history(),
                                 Recording.alertNames(stored, List.of(draft)),
@@ -97,8 +110,8 @@ public record MemberTrials(
         Change now = running.after();
         return new ReplayRequest(
                 input,
-                now.with(List.of(draft)),
-                Optional.of(now.with(stored)),
+                now.with(after),
+                Optional.of(now.with(before)),
                 Optional.empty(),
                 Optional.empty(),
                 RequestMemory.charged(),

@@ -1,12 +1,17 @@
 package tocsin.server.storages;
 
 import tocsin.config.Storages;
+import tocsin.duration.DurationText;
+import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 import tocsin.server.http.RequestScope;
 import tocsin.server.ui.graph.Queries;
+import tocsin.storage.remote.internal.LogsQl;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The storages that the console can query. The default is the one that the API reads.
@@ -35,6 +40,18 @@ public final class ConsoleQueries implements Queries {
         return loaded.config().of(group);
     }
 
+    @Override
+    public Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
+        if (loaded.config().language(group) != QueryLanguage.LOGSQL) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                LogsQl.hasTimeFilter(rule.expression())
+                        ? "its own _time filter"
+                        : "the last "
+                                + group.interval().map(DurationText::format).orElse("interval"));
+    }
+
     /// What a group's rules read.
     public Queries.Storage readBy(RuleGroupSpec group) {
         return storage(storageOf(group)).readBy(group);
@@ -58,6 +75,11 @@ public final class ConsoleQueries implements Queries {
             @Override
             public String storageOf(RuleGroupSpec group) {
                 return all.storageOf(group);
+            }
+
+            @Override
+            public Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
+                return all.windowOf(group, rule);
             }
 
             @Override

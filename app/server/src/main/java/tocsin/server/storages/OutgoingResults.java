@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -152,6 +153,11 @@ final class OutgoingResults {
         }
 
         @Override
+        public BooleanSupplier whenSent() {
+            return withoutTenant.whenSent();
+        }
+
+        @Override
         public SampleSink sinkOf(RuleGroupSpec group) {
             return group.scope()
                     .<SampleSink>map(scope ->
@@ -164,6 +170,12 @@ final class OutgoingResults {
 
     /// Opens its queue with the first results, which arrive on a thread that may block.
     private record Tenant(Tenants all, String team) implements SampleSink {
+        @Override
+        public BooleanSupplier whenSent() {
+            RemoteWriteSink queue = all.queues.get(team);
+            return queue == null ? () -> true : queue.whenSent();
+        }
+
         @Override
         public List<Refused> append(List<Sample> samples) {
             try {

@@ -217,7 +217,7 @@ public final class StoragesPart {
                         storage,
                         storage.write().get(),
                         transport(storage.write().get().http(), MemoryUse.REQUESTS))
-                : store.own();
+                : storage.language().readsLogs() ? store.replicated() : store.own();
     }
 
     private Side side(Storage storage) throws StartException {

@@ -147,15 +147,13 @@ class RemoteReplayTest {
                     () -> assertThat(member.json(path).path("state").asText()).isEqualTo("done"));
             JsonNode report = member.json(path).path("report");
             assertThat(((ArrayNode) report.path("warnings")).remove(0).asText())
-                    .endsWith("only their storage can do that: own");
+                    .startsWith("Rule own/Own failed")
+                    .contains("parse error");
             assertReport(report);
             assertThat(member.json(path).at("/report/after/notifications/firing").asInt())
                     .isEqualTo(4);
             assertThat(member.get("/rules/replay/" + id))
-                    .contains(
-                            "OverLimit",
-                            "early has no samples",
-                            "only their storage can do that: own");
+                    .contains("OverLimit", "early has no samples", "Rule own/Own failed");
         }
     }
 

@@ -331,10 +331,14 @@ record RuleDiagnosis(
             return new Outcome(
                     State.INACTIVE,
                     Reason.NO_RESULT,
-                    "Not firing: the storage %s gave no matching result for %s, which is evaluated every %s, %s in the past"
+                    "Not firing: the storage %s gave no matching result for %s at %s%s. It is evaluated every %s, %s in the past"
                             .formatted(
                                     opaque.get(),
                                     rule.query(),
+                                    DeliveryStatus.time(at.minus(source.offset(group.spec()))),
+                                    source.window(group.spec(), spec)
+                                            .map(window -> ", over " + window)
+                                            .orElse(""),
                                     DurationText.format(group.interval()),
                                     DurationText.format(source.offset(group.spec()))));
         }

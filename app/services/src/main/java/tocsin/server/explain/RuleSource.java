@@ -108,4 +108,9 @@ public interface RuleSource {
     default Optional<String> opaqueStorage(RuleGroupSpec group, RuleSpec rule) {
         return Optional.empty();
     }
+
+    /// The time that a LogsQL rule reads, such as `the last 1m`; empty for other rules.
+    default Optional<String> window(RuleGroupSpec group, RuleSpec rule) {
+        return Optional.empty();
+    }
 }

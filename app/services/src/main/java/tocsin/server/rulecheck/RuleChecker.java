@@ -36,7 +36,8 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
         var data = new LiveData(target::query, List.of());
         var check = new ExpressionCheck(target, data, logic.recorded());
         var findings = new ArrayList<Finding>();
-        Optional<Expr> expr = Expressions.parse(rule.expression());
+        boolean opaque = target instanceof OpaqueTarget;
+        Optional<Expr> expr = opaque ? Optional.empty() : Expressions.parse(rule.expression());
         try {
             var _ = data.evaluate(rule.expression());
             expr.map(check::check).ifPresent(findings::addAll);
@@ -60,7 +61,9 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
             }
             routing.flatMap(tree -> lost(tree, alerting, series)).ifPresent(findings::add);
         }
-        findings.addAll(logic.check(rule));
+        if (!opaque) {
+            findings.addAll(logic.check(rule));
+        }
         return findings.stream().distinct().toList();
     }
 

@@ -24,6 +24,11 @@ public record StorageSyntax(ExpressionSyntax promql, Storages storages, boolean 
     }
 
     @Override
+    public boolean quotesLogs(String template) {
+        return promql.quotesLogs(template);
+    }
+
+    @Override
     public ExpressionSyntax ofGroup(
             String file, String group, RuleGroupSpec.Extensions extensions) {
         Optional<Storages.Storage> remote =
@@ -51,6 +56,6 @@ public record StorageSyntax(ExpressionSyntax promql, Storages storages, boolean 
         return language == QueryLanguage.PROMQL
                         || (needsMatcher && language == QueryLanguage.METRICSQL)
                 ? promql
-                : _ -> {};
+                : ExpressionSyntax.unparsed(language);
     }
 }

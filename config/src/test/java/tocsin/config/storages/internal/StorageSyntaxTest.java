@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleFile;
@@ -112,6 +113,49 @@ class StorageSyntaxTest {
                 .singleElement()
                 .asString()
                 .contains("concurrency", "has no effect");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    name: loki           | annotations | {{ logs "a" 3 }}   | true
+                    name: g, type: vlogs | annotations | {{ logs "a" 3 }}   | true
+                    name: loki           | labels      | {{ $labels.logs }} | true
+                    name: loki           | labels      | {{ logs "a" 3 }}   | false
+                    name: vm             | annotations | {{ logs "a" 3 }}   | false
+                    name: g              | annotations | {{ logs "a" 3 }}   | false
+                    """)
+    void onlyTheAnnotationsOfRulesOnLogsQuoteLines(
+            String keys, String field, String template, boolean valid) {
+        RuleFile.read(
+                "f",
+                "groups: [{%s, rules: [{alert: A, expr: a, %s: {x: '%s'}}]}]"
+                        .formatted(keys, field, template),
+                new StorageSyntax(RuleTemplates.checking(_ -> {}), storages, false),
+                problems);
+
+        assertThat(problems.all())
+                .hasSize(valid ? 0 : 1)
+                .allMatch(problem ->
+                        problem.toString().contains("only in the annotations of a rule on logs"));
+    }
+
+    @Test
+    void aRecordingRuleOnLogsMayHaveAnnotationsAsInVmalert() {
+        RuleFile.read(
+                "f",
+                "groups: [{name: g, type: vlogs, rules: [{record: r, expr: a, annotations: {x:"
+                        + " y}}]}]",
+                new StorageSyntax(_ -> {}, storages, false),
+                problems);
+
+        assertThat(problems.all()).isEmpty();
+        assertThat(problems.warnings())
+                .singleElement()
+                .asString()
+                .contains("annotations", "has no effect");
     }
 
     @Test

@@ -12,6 +12,7 @@ import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleStateSchema;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.ReplicatedSink;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.replicated.AlertTimelineSchema;
@@ -103,10 +104,12 @@ public record RuleContext(
     }
 
     /// Where a group's results go now. In shadow mode, another rule engine writes the same series
-    /// to a shared storage.
+    /// to a remote storage.
     SampleSink sinkOf(RuleGroupSpec spec, boolean shadow) {
         SampleSink sink = samples.sinkOf(spec);
-        return shadow && sink.isShared() ? DiscardedResults.INSTANCE : sink;
+        return shadow && sink.isShared() && !(sink instanceof ReplicatedSink)
+                ? DiscardedResults.INSTANCE
+                : sink;
     }
 
     /// Keeps a rule's firing alerts from expiring while it has no new result.

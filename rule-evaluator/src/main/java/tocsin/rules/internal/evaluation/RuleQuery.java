@@ -6,6 +6,8 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.LogExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
@@ -16,6 +18,7 @@ import tocsin.rules.internal.state.Tick;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
@@ -33,6 +36,7 @@ final class RuleQuery {
     private final long sampleMillis;
     private final Map<Labels, Long> open;
     private final List<RuleIndex.Source> sources;
+    private final Optional<LogQuotes> quotes;
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -66,6 +70,18 @@ final class RuleQuery {
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.open = holds ? context.stored().openSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
+        this.quotes =
+                rule.spec() instanceof RuleSpec.Alerting spec
+                                && rule.expression() instanceof LogExpression source
+                        ? Optional.of(
+                                new LogQuotes(
+                                        group,
+                                        spec,
+                                        source,
+                                        context.stored().active(rule.key()),
+                                        tick.slot(),
+                                        context))
+                        : Optional.empty();
     }
 
     Outcome run() throws EvaluationException {
@@ -86,15 +102,14 @@ final class RuleQuery {
                             OverdueInputs.NONE,
                             samplesRead(result));
             case RuleSpec.Alerting alerting -> {
+                TemplateExpander templates = context.templates().templatesOf(group.spec());
                 List<AlertResult> alerts =
                         AlertResult.of(
-                                alerting,
-                                result.samples(),
-                                tick.slot().toEpochMilli(),
-                                context.templates().templatesOf(group.spec()));
+                                alerting, result.samples(), tick.slot().toEpochMilli(), templates);
                 yield new Outcome.Evaluated(
                         List.of(),
-                        alerts,
+                        quotes.map(lines -> lines.addTo(alerts, result.samples(), templates))
+                                .orElse(alerts),
                         OverdueInputs.find(alerting, sources, open, alerts, sampleMillis),
                         samplesRead(result));
             }

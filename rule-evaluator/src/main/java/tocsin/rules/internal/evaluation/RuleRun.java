@@ -215,7 +215,7 @@ final class RuleRun {
                 }
             }
         }
-        if (batch.isEmpty()) {
+        if (batch.isEmpty() || (tick.again() && rule.state().isStored(tick.slot()))) {
             // A task of its own keeps the stack flat in a large group.
             context.loop().execute(() -> written(live, List.of()));
             return;

@@ -38,6 +38,7 @@ public final class RuleState implements Cloneable {
     private Instant definedSince = Instant.MAX;
 
     private Instant awaitsSince = Instant.MIN;
+    private Instant storedThrough = Instant.MIN;
 
     RuleState() {}
 
@@ -227,6 +228,15 @@ public final class RuleState implements Cloneable {
     public void wrote(Set<Labels> series) {
         written = series;
         unknownSeries = false;
+    }
+
+    /// Records that a previous owner has sent the results up to this time to the storage.
+    public void storedThrough(Instant time) {
+        storedThrough = time;
+    }
+
+    public boolean isStored(Instant slot) {
+        return !slot.isAfter(storedThrough);
     }
 
     /// Drops what only the group's owner keeps up to date.

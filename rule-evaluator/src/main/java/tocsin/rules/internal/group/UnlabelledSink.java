@@ -3,6 +3,7 @@ package tocsin.rules.internal.group;
 import tocsin.rules.SampleSink;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// Writes a tenant's results without the scope's label, as a multi-tenant storage keeps them.
 
@@ -20,6 +21,11 @@ public record UnlabelledSink(SampleSink tenant, String label) implements SampleS
     @Override
     public boolean isShared() {
         return tenant.isShared();
+    }
+
+    @Override
+    public BooleanSupplier whenSent() {
+        return tenant.whenSent();
     }
 
     private List<Sample> unlabelled(List<Sample> samples) {

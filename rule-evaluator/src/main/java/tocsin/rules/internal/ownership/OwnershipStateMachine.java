@@ -30,15 +30,18 @@ import java.util.Optional;
 /// | CatchingUp | no missed evaluation is left | Active |
 /// | Active | another member should own the group | Releasing |
 /// | Releasing | this member should own it after all | Active |
-/// | Releasing | the running evaluation has finished: assigns it to that member | Standby |
+/// | Releasing | the running evaluation has finished, and its results are sent: assigns it to that member | Standby |
 /// | owner, idle | this member is the busiest: pins it to a less loaded one | Standby |
-/// | owner | this member stops: assigns it to the next candidate | Standby |
+/// | owner | this member stops, and its results are sent: assigns it to the next candidate | Standby |
 /// | owner | another member has evaluated the group | Restoring |
 /// | owner | no evaluation is known, and a peer's state is on its way | Restoring |
 /// | any | assigned elsewhere, or no longer a candidate | Standby |
 ///
 /// A member is the owner while it is CatchingUp, Active or Releasing. Every assignment raises the
 /// epoch, and every loss of ownership discards the running evaluation.
+///
+/// An owner gives a group away only when its results have left the remote-write queue. So a member
+/// that is given a group writes none of them again, while one that takes a group does.
 public final class OwnershipStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipStateMachine.class);
 
@@ -69,8 +72,13 @@ public final class OwnershipStateMachine {
         /// False while missed evaluations or a restoration from samples are outstanding.
         boolean isUpToDate();
 
+        /// Whether the results of past evaluations have left this member.
+        boolean hasSentResults();
+
         /// Continues after `restoredTo`, the last evaluation that the local alert state reflects.
-        void ownershipAcquired(Instant restoredTo);
+        ///
+        /// @param handedOver whether the previous owner has sent all its results
+        void ownershipAcquired(Instant restoredTo, boolean handedOver);
 
         void ownershipLost();
 
@@ -98,6 +106,10 @@ public final class OwnershipStateMachine {
     private Instant verifiedThrough = Instant.MIN;
     private long term;
     private boolean degraded;
+
+    /// Whether another member has owned the group since this one last took it or evaluated it.
+    private boolean ownedElsewhere;
+
     private boolean recheckScheduled;
 
     public OwnershipStateMachine(
@@ -183,6 +195,7 @@ public final class OwnershipStateMachine {
         if (evaluable && owner().filter(context.self()::equals).isPresent()) {
             advance();
         } else {
+            ownedElsewhere |= owner().filter(member -> !member.equals(context.self())).isPresent();
             interrupt(State.STANDBY);
         }
         context.metrics().ownership(key, isOwner(), isOwner() && degraded);
@@ -235,7 +248,9 @@ public final class OwnershipStateMachine {
                 && (recovery.isInSync() || members.live().size() == 1 || hasWaited(stateWait))) {
             state = State.CATCHING_UP;
             verifiedThrough = recovery.lastEvaluation();
-            schedule.ownershipAcquired(recovery.recover());
+            boolean handedOver = ownedElsewhere;
+            ownedElsewhere = false;
+            schedule.ownershipAcquired(recovery.recover(), handedOver);
         }
         if (state == State.CATCHING_UP && schedule.isUpToDate()) {
             state = State.ACTIVE;
@@ -245,6 +260,9 @@ public final class OwnershipStateMachine {
         }
         if (state == State.RELEASING && !schedule.isEvaluating() && schedule.isUpToDate()) {
             release(Reason.BETTER_CANDIDATE);
+            if (isOwner()) {
+                recheckSoon();
+            }
         }
     }
 
@@ -285,14 +303,15 @@ public final class OwnershipStateMachine {
         }
     }
 
-    /// Hands the group over because this member stops.
+    /// Hands the group over because this member stops. With unsent results, it leaves the group to
+    /// be taken.
     public void shutDown() {
         release(Reason.SHUTDOWN);
     }
 
     /// Hands the group to the best other candidate, if this member owns it and there is one.
     private void release(Reason reason) {
-        if (isOwner()) {
+        if (isOwner() && schedule.hasSentResults()) {
             candidates.names().stream()
                     .filter(member -> !member.equals(context.self()))
                     .findFirst()
@@ -327,7 +346,7 @@ public final class OwnershipStateMachine {
 
     /// Pins the group to a less loaded member.
     void moveForLoad(String member) {
-        if (isOwner() && schedule.isIdle()) {
+        if (isOwner() && schedule.isIdle() && schedule.hasSentResults()) {
             LOG.atInfo()
                     .addKeyValue("group", key)
                     .addKeyValue("to", member)
@@ -367,6 +386,7 @@ public final class OwnershipStateMachine {
                 .addKeyValue("to", member)
                 .addKeyValue("reason", reason)
                 .log("Assigning rule group");
+        ownedElsewhere = !member.equals(context.self());
         // A checkpoint can arrive before the assignment under which it was written.
         long highest =
                 context.progress().checkpoints(key).stream()

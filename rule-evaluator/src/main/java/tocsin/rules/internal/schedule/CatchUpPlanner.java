@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 /// Plans the evaluations that a group missed during downtime or a change of owner, and records
 /// skipped ones. Confined to the rules loop.
 final class CatchUpPlanner {
-    /// Evaluations that a new owner repeats to learn which series exist, and to rewrite results
-    /// that were still in the previous owner's remote-write queue.
-    private static final int REWRITTEN = 2;
 
     /// The length of a group's evaluation history.
     private static final int MAX_HISTORY = 32;
@@ -68,10 +65,11 @@ final class CatchUpPlanner {
     ///
     /// @param stateKey the key under which the group was last evaluated
     /// @param restoredTo the last evaluation that the local alert state reflects
-    List<Tick> resume(String stateKey, Instant restoredTo, boolean knowsSeries, Instant end) {
+    /// @param repeated how many evaluations to repeat at least
+    List<Tick> resume(String stateKey, Instant restoredTo, int repeated, Instant end) {
         var ticks = new ArrayList<Tick>();
         if (stateKey.equals(group.key())) {
-            ticks.addAll(toRepeat(restoredTo, knowsSeries ? 0 : REWRITTEN, end));
+            ticks.addAll(toRepeat(restoredTo, repeated, end));
         } else {
             plannedTo = context.progress().lastEvaluation(stateKey);
         }

@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
@@ -33,6 +34,10 @@ import java.util.function.Consumer;
 final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.Listener {
     /// This many overruns in a row indicate a slow group. A single one may be a process pause.
     private static final int SLOW_AFTER_OVERRUNS = 2;
+
+    /// A new owner repeats one evaluation to learn which series exist. After a failure it repeats
+    /// this many, whose results may still be in the previous owner's remote-write queue.
+    private static final int REWRITTEN = 2;
 
     private final RuleGroup group;
     private final RuleContext context;
@@ -69,6 +74,11 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
 
     /// Whether the previous evaluation's series were written by this process.
     private boolean knowsSeries;
+
+    /// Whether the results of the last evaluation, and of the one before, have left this member.
+    private BooleanSupplier lastSent = () -> true;
+
+    private BooleanSupplier previousSent = () -> true;
 
     /// What all schedulers share.
     record Shared(
@@ -141,6 +151,12 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                                 rule.state().awaitsRestoration() && !rule.state().isFresh());
     }
 
+    /// A slow group is never idle for long enough to see its last results leave.
+    @Override
+    public boolean hasSentResults() {
+        return (isSlow() ? previousSent : lastSent).getAsBoolean();
+    }
+
     private boolean hasMissedEvaluations() {
         return due.stream().anyMatch(Tick::isPast);
     }
@@ -168,6 +184,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     private void continueFrom(GroupScheduler before) {
         reach.continueFrom(before.reach);
         knowsSeries = before.knowsSeries;
+        lastSent = before.lastSent;
+        previousSent = before.previousSent;
         timer.continueFrom(before.timer);
         planner.continueFrom(before.planner);
         evaluator.continueFrom(before.evaluator);
@@ -211,7 +229,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     }
 
     @Override
-    public void ownershipAcquired(Instant restoredTo) {
+    public void ownershipAcquired(Instant restoredTo, boolean handedOver) {
         // Rule state and alerts replicate separately, so a crash can lose the alert alone.
         Instant lastEvaluation = Collections.max(List.of(restoredTo, Instant.EPOCH));
         group.rules()
@@ -223,11 +241,14 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
+        boolean stored = handedOver && group.isShared();
+        Instant storedThrough = stored ? recovery.lastEvaluation() : Instant.MIN;
+        group.rules().forEach(rule -> rule.state().storedThrough(storedThrough));
         List<Tick> missed =
                 planner.resume(
                         stateKey,
                         restoredTo,
-                        knowsSeries,
+                        knowsSeries ? 0 : stored ? 1 : REWRITTEN,
                         timer.lastSlot().orElseThrow().plus(interval));
         if (!missed.isEmpty()) {
             due.clear();
@@ -517,6 +538,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
 
     private void finish(Tick tick) {
         running = false;
+        previousSent = lastSent;
+        lastSent = group.sink().whenSent();
         finishedThrough = Collections.max(List.of(finishedThrough, tick.slot()));
         if (stopped) {
             close();

@@ -18,6 +18,8 @@ import java.time.Duration;
 ///   off. Raising it lets more alerts on absence fire; lowering it skips more evaluations
 /// @param reportedWait how long a rule waits for its team's other rules before the team's limit
 ///   counts as reached. Lowering it raises an alert about rules that merely coincide
+/// @param logLinesTimeout how long one evaluation of a rule waits for log lines, for all its alerts
+///   together. Raising it lets a slow server delay pages; lowering it sends more without lines
 public record RuleTiming(
         Duration pollInterval,
         Duration driftLogDelay,
@@ -26,6 +28,7 @@ public record RuleTiming(
         Duration isolationHold,
         Duration senderSilence,
         Duration reportedWait,
+        Duration logLinesTimeout,
         Ownership ownership,
         Settling settling,
         Rewinding rewinding) {
@@ -38,6 +41,7 @@ public record RuleTiming(
                     /* isolationHold= */ Duration.ofHours(1),
                     /* senderSilence= */ Duration.ofMinutes(1),
                     /* reportedWait= */ Duration.ofSeconds(5),
+                    /* logLinesTimeout= */ Duration.ofSeconds(2),
                     new Ownership(
                             /* syncTimeout= */ Duration.ofSeconds(3),
                             /* firstSyncTimeout= */ Duration.ofSeconds(15),

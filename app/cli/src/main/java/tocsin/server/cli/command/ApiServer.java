@@ -194,6 +194,10 @@ public final class ApiServer implements AutoCloseable {
         return new Storages.Source.Query(List.of(withParameters), timeout, false, settings);
     }
 
+    public Network network() {
+        return network;
+    }
+
     Destinations destinations() {
         return network.destinations();
     }

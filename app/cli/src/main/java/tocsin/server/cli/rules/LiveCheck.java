@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
+import tocsin.promql.eval.Engine;
+import tocsin.rules.QueryLanguage;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
@@ -17,15 +21,20 @@ import tocsin.server.explain.Cause;
 import tocsin.server.rulecheck.AlertRouting;
 import tocsin.server.rulecheck.Finding;
 import tocsin.server.rulecheck.LogicCheck;
+import tocsin.server.rulecheck.OpaqueTarget;
 import tocsin.server.rulecheck.RuleChecker;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The part of `check rules` that finds rules which cannot work, if possible by asking a server:
 /// its flags, its findings and their output.
@@ -34,6 +43,13 @@ final class LiveCheck {
             names = "--url",
             description = "Also check against the live data of this Tocsin or Prometheus server.")
     @Nullable String url;
+
+    @Option(
+            names = "--storage.url",
+            description =
+                    "Evaluate each expression that is not PromQL once on this VictoriaLogs, Loki or"
+                            + " VictoriaMetrics.")
+    @Nullable String storageUrl;
 
     @Option(
             names = "--config.file",
@@ -54,7 +70,21 @@ final class LiveCheck {
     boolean strict;
 
     /// A valid rule file.
-    record Source(String name, String text, List<RuleSpec> rules) {}
+    ///
+    /// @param rules those in PromQL
+    /// @param unparsed the groups in other languages
+    record Source(
+            String name,
+            String text,
+            List<RuleSpec> rules,
+            Map<RuleGroupSpec, QueryLanguage> unparsed) {
+        List<RuleSpec> all() {
+            return Stream.concat(
+                            rules.stream(),
+                            unparsed.keySet().stream().flatMap(group -> group.rules().stream()))
+                    .toList();
+        }
+    }
 
     private record Located(String file, RuleSpec rule, Finding finding) {}
 
@@ -63,18 +93,18 @@ final class LiveCheck {
         if (url == null && routingFile != null) {
             throw new CommandException("--config.file needs --url");
         }
-        return url != null || strict;
+        return url != null || storageUrl != null || strict;
     }
 
     /// Prints the findings, and returns whether they fail the check.
     boolean fails(Globals globals, List<Source> sources, boolean warningsAreFatal) {
         List<RuleSpec> rules = sources.stream().flatMap(source -> source.rules().stream()).toList();
         if (!isRequested()) {
-            print(find(sources, checker(globals, rules)), globals.streams().err());
+            print(find(globals, sources, checker(globals, rules)), globals.streams().err());
             return false;
         }
         Output output = globals.format();
-        List<Located> found = find(sources, checker(globals, rules));
+        List<Located> found = find(globals, sources, checker(globals, rules));
         int errors = (int) found.stream().filter(each -> each.finding().isError()).count();
         if (globals.wantsJson()) {
             output.json(json(found));
@@ -85,8 +115,17 @@ final class LiveCheck {
                     .print(
                             "Checked %s%s: %s, %s\n"
                                     .formatted(
-                                            count(rules.size(), "rule"),
-                                            url == null ? "" : " against live data",
+                                            count(
+                                                    storageUrl == null
+                                                            ? rules.size()
+                                                            : sources.stream()
+                                                                    .mapToInt(each ->
+                                                                            each.all().size())
+                                                                    .sum(),
+                                                    "rule"),
+                                            url == null && storageUrl == null
+                                                    ? ""
+                                                    : " against live data",
                                             count(errors, "error"),
                                             count(found.size() - errors, "warning")));
         }
@@ -110,14 +149,42 @@ final class LiveCheck {
         return new RuleChecker(target, routing, rules)::check;
     }
 
-    private List<Located> find(List<Source> sources, Function<RuleSpec, List<Finding>> checker) {
+    private static RuleChecker checker(
+            ApiServer server, RuleGroupSpec group, QueryLanguage language) {
+        return new RuleChecker(
+                new OpaqueTarget(
+                        ReplayStorages.server(
+                                        server.asStorage(),
+                                        server.network(),
+                                        Engine.Limits.SERVER.evaluations())
+                                .in(language)
+                                .expressionsOf(group),
+                        Instant.now()),
+                Optional.empty(),
+                group.rules());
+    }
+
+    private List<Located> find(
+            Globals globals, List<Source> sources, Function<RuleSpec, List<Finding>> checker) {
         Set<String> ignored = IgnoreComments.parse("--ignore", ignore);
         var found = new ArrayList<Located>();
         for (Source source : sources) {
             var comments =
-                    new IgnoreComments(source.name(), source.text(), source.rules(), isRequested());
-            for (RuleSpec rule : source.rules()) {
-                checker.apply(rule).stream()
+                    new IgnoreComments(source.name(), source.text(), source.all(), isRequested());
+            var checkers = new LinkedHashMap<RuleSpec, Function<RuleSpec, List<Finding>>>();
+            source.rules().forEach(rule -> checkers.put(rule, checker));
+            if (storageUrl != null) {
+                ApiServer server = globals.server(storageUrl);
+                source.unparsed()
+                        .forEach((group, language) -> {
+                            RuleChecker own = checker(server, group, language);
+                            group.rules().forEach(rule -> checkers.put(rule, own::check));
+                        });
+            }
+            for (Map.Entry<RuleSpec, Function<RuleSpec, List<Finding>>> entry :
+                    checkers.entrySet()) {
+                RuleSpec rule = entry.getKey();
+                entry.getValue().apply(rule).stream()
                         .filter(each ->
                                 !ignored.contains(each.code())
                                         && !comments.ignores(rule, each.code()))

@@ -11,6 +11,7 @@ import tocsin.config.RuleFiles;
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.duration.DurationText;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
@@ -342,7 +343,11 @@ public final class Replay implements Callable<Integer> {
                                 .map(glob -> Path.of(glob).toAbsolutePath().normalize().toString())
                                 .toList();
         List<RuleGroupSpec> groups =
-                RuleFiles.read(patterns, RuleSyntax.of(ParserOptions.SERVER), problems);
+                RuleFiles.read(
+                        patterns,
+                        new StorageSyntax(
+                                RuleSyntax.of(ParserOptions.SERVER), storages(own), false),
+                        problems);
         if (!problems.isEmpty()) {
             throw new CommandException(problems.report().strip());
         }
@@ -361,7 +366,7 @@ public final class Replay implements Callable<Integer> {
                         own.externalLabels(),
                         defaults.operation());
         return new Change(
-                        groups,
+                        storages(own).withDefaults(groups, settings),
                         settings,
                         routing.map(
                                 path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()))

@@ -12,6 +12,7 @@ import tocsin.yaml.Problems;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -86,6 +87,9 @@ public record RuleCheck(
         PrintStream out = streams.out();
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
         groups.forEach(this::warnIfUnparsed);
+        var unparsed = new LinkedHashMap<RuleGroupSpec, QueryLanguage>();
+        groups.forEach(group -> unparsed.put(group, languageOf(group)));
+        unparsed.values().removeIf(QueryLanguage.PROMQL::equals);
         valid.accept(
                 new LiveCheck.Source(
                         name,
@@ -93,7 +97,8 @@ public record RuleCheck(
                         groups.stream()
                                 .filter(group -> languageOf(group) == QueryLanguage.PROMQL)
                                 .flatMap(group -> group.rules().stream())
-                                .toList()));
+                                .toList(),
+                        unparsed));
         List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
         if (!twice.isEmpty()) {
             failed(List.of(output(twice)));
@@ -114,8 +119,8 @@ public record RuleCheck(
                     .print(
                             "  NOTE: the expressions of group \""
                                     + group.name()
-                                    + "\" are not checked, because only their storage parses"
-                                    + " them\n");
+                                    + "\" are not parsed; only their storage can check them, with"
+                                    + " --storage.url\n");
         }
         for (RuleSpec rule : group.rules()) {
             String lastPipe =

@@ -29,7 +29,8 @@ public final class RuleSyntax {
                             String file, String group, RuleGroupSpec.Extensions extensions) {
                         return language == QueryLanguage.PROMQL && !extensions.logsQl()
                                 ? this
-                                : _ -> {};
+                                : ExpressionSyntax.unparsed(
+                                        extensions.logsQl() ? QueryLanguage.LOGSQL : language);
                     }
                 });
     }

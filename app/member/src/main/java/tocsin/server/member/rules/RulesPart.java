@@ -5,7 +5,6 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
-import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Quotas;
@@ -27,7 +26,6 @@ import tocsin.server.member.environment.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -139,28 +137,8 @@ public final class RulesPart {
         Predicate<RuleGroupSpec> shadow =
                 group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
         RuleSettings settings = settings(loaded.own(), externalUrl);
-        List<RuleGroupSpec> complete =
-                groups.stream()
-                        .map(group -> withDefaults(group, loaded.own().storages(), settings))
-                        .toList();
-        rules.update(complete, settings, shadow).join();
-    }
-
-    /// A query on logs needs its group's interval, and has another default offset.
-    private static RuleGroupSpec withDefaults(
-            RuleGroupSpec group, Storages storages, RuleSettings settings) {
-        if (!storages.language(group).readsLogs()) {
-            return group;
-        }
-        return new RuleGroupSpec(
-                group.file(),
-                group.name(),
-                Optional.of(group.interval().orElse(settings.interval())),
-                Optional.of(storages.queryOffset(group, settings.queryOffset())),
-                group.limit(),
-                group.rules(),
-                group.scope(),
-                group.extensions());
+        rules.update(loaded.own().storages().withDefaults(groups, settings), settings, shadow)
+                .join();
     }
 
     /// Replaces the `for` timers that are to be continued from another rule engine.

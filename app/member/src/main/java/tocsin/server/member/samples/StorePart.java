@@ -3,6 +3,7 @@ package tocsin.server.member.samples;
 import tocsin.durable.NewerFormatException;
 import tocsin.loop.EventLoop;
 import tocsin.rules.SampleSink;
+import tocsin.rules.internal.group.ReplicatedSink;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
@@ -43,6 +44,11 @@ public record StorePart(LocalStore store, Metadata metadata, EventLoop loop, Exe
         Executor io = environment.executor("store", Work.IO);
         environment.opened("housekeeping", Housekeeping.start(store, loop, io));
         return new StorePart(store, new Metadata(environment.memory()), loop, io);
+    }
+
+    /// The sink for the results of queries that are too expensive to run on every member.
+    public SampleSink replicated() {
+        return new ReplicatedSink(store.ownMetrics(loop::now));
     }
 
     /// The sink for rule results.

@@ -1,10 +1,12 @@
 package tocsin.server.ui.graph;
 
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// Evaluates the console's queries. Evaluation blocks, and throws [IllegalArgumentException] or
 /// [tocsin.promql.eval.QueryException].
@@ -14,6 +16,11 @@ public interface Queries {
 
     /// The storage that a rule group reads.
     String storageOf(RuleGroupSpec group);
+
+    /// The time that a LogsQL rule reads, such as `the last 1m`; empty for other rules.
+    default Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
+        return Optional.empty();
+    }
 
     /// The storage with this name, or the default if the name is empty.
     ///

@@ -84,6 +84,7 @@ public final class RulesPage {
             String error,
             String query,
             String graph,
+            String window,
             String holdFor,
             String keepFiringFor,
             List<AlertRow.Chip> extraLabels,
@@ -212,6 +213,7 @@ public final class RulesPage {
                                 .with("threshold", alerting.isPresent() ? "1" : "")
                                 .toString()
                         : "",
+                queries.windowOf(group.spec(), spec).orElse(""),
                 alerting.map(each -> length(each.holdFor())).orElse(""),
                 alerting.map(each -> length(each.keepFiringFor())).orElse(""),
                 AlertRow.chips(Labels.of(spec.labels()), AlertQuery.ALL),
