@@ -75,6 +75,11 @@ public final class FragmentReader {
         return allowed(team).equals(other.allowed(team));
     }
 
+    /// Whether a team's groups may have `source_tenants`.
+    public boolean allowsSourceTenants(Optional<Scope> team) {
+        return lists(access.sourceTenants(), team);
+    }
+
     private UntrustedFields.Allowed allowed(Optional<Scope> team) {
         return new UntrustedFields.Allowed(
                 lists(access.awsRole(), team), lists(access.proxy(), team));

@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.config.ShadowRules.Selector;
 import tocsin.config.ShadowRules.Server;
+import tocsin.config.internal.Wildcards;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.url.WebUrl;
@@ -112,8 +113,8 @@ final class ShadowRulesReader {
         file.ifPresent(glob -> text.add("file: " + glob));
         group.ifPresent(glob -> text.add("group: " + glob));
         return new Selector(
-                StoragesReader.glob(file.orElse("*")),
-                StoragesReader.glob(group.orElse("*")),
+                Wildcards.compile(file.orElse("*")),
+                Wildcards.compile(group.orElse("*")),
                 "{" + String.join(", ", text) + "}");
     }
 }

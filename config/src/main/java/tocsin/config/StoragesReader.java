@@ -5,6 +5,7 @@ import tocsin.config.Storages.Shards;
 import tocsin.config.Storages.Source;
 import tocsin.config.Storages.Storage;
 import tocsin.config.Storages.Write;
+import tocsin.config.internal.Wildcards;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.HttpSettings.Authorization;
@@ -78,8 +79,8 @@ final class StoragesReader {
     }
 
     private static Route route(Fields fields, Set<String> names) {
-        Optional<Pattern> file = fields.text("file").map(StoragesReader::glob);
-        Optional<Pattern> group = fields.text("group").map(StoragesReader::glob);
+        Optional<Pattern> file = fields.text("file").map(Wildcards::compile);
+        Optional<Pattern> group = fields.text("group").map(Wildcards::compile);
         if (file.isEmpty() && group.isEmpty()) {
             fields.problem("file", "expected \"file\", \"group\" or both");
         }
@@ -89,20 +90,6 @@ final class StoragesReader {
         var route = new Route(file, group, named(fields, "storage", names));
         fields.done("groups");
         return route;
-    }
-
-    /// `*` matches any text and `?` one character.
-    static Pattern glob(String text) {
-        var pattern = new StringBuilder();
-        for (String part : text.split("(?<=[*?])|(?=[*?])", -1)) {
-            pattern.append(
-                    switch (part) {
-                        case "*" -> ".*";
-                        case "?" -> ".";
-                        default -> Pattern.quote(part);
-                    });
-        }
-        return Pattern.compile(pattern.toString(), Pattern.DOTALL);
     }
 
     private Optional<Storage> storage(Fields fields, Set<String> names) {

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// An entry of `evaluation.per_source`.
 ///
@@ -103,6 +102,6 @@ public record PerSource(
     }
 
     private static boolean matches(String glob, String path) {
-        return path.matches(Pattern.quote(glob).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"));
+        return Wildcards.compile(glob).matcher(path).matches();
     }
 }

@@ -7,13 +7,14 @@ import tocsin.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.Set;
 
-/// `scopes.allow`: the teams whose receivers may use what the server has from its environment.
+/// `scopes.allow`: the teams that may use what is not their own.
 ///
 /// @param awsRole the names of teams, or `*` for all
 /// @param proxy likewise
-public record TeamAccess(Set<String> awsRole, Set<String> proxy) {
+/// @param sourceTenants likewise
+public record TeamAccess(Set<String> awsRole, Set<String> proxy, Set<String> sourceTenants) {
     /// The default.
-    public static final TeamAccess NONE = new TeamAccess(Set.of(), Set.of());
+    public static final TeamAccess NONE = new TeamAccess(Set.of(), Set.of(), Set.of());
 
     /// The setting of a `tocsin.yml`, whose errors are reported by reading the whole file.
     public static TeamAccess read(Path file, String text) {
@@ -31,7 +32,8 @@ public record TeamAccess(Set<String> awsRole, Set<String> proxy) {
                     var access =
                             new TeamAccess(
                                     Set.copyOf(allow.texts("aws_role")),
-                                    Set.copyOf(allow.texts("proxy_from_environment")));
+                                    Set.copyOf(allow.texts("proxy_from_environment")),
+                                    Set.copyOf(allow.texts("source_tenants")));
                     allow.done("allow");
                     return access;
                 })

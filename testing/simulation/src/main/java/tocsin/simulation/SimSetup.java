@@ -112,7 +112,9 @@ final class SimSetup {
         }
         return new Configuration(
                 Configuration.hash(routes),
-                routing.get().with(tocsin.value().outgoing().terms()),
+                routing.get()
+                        .with(tocsin.value().outgoing().terms())
+                        .allowing(Path.of("tocsin.yml"), own),
                 tocsin.value(),
                 groups,
                 "",

@@ -30,6 +30,9 @@ final class TenantRulesTest {
     @BeforeEach
     void start() {
         cluster.setup.hasTenants = true;
+        cluster.setup.configuration =
+                SimSetup.configuration(
+                        "{scopes: {label: tenant, allow: {source_tenants: [ops]}}}", "groups: []");
         cluster.setup.alertmanagers = sent::addAll;
         cluster.startAll();
         pass(2);

@@ -109,8 +109,8 @@ final class ProxiedCluster implements AutoCloseable {
                 "groups: [{name: from-file, rules: [{record: r, expr: up}]}]");
         Files.writeString(
                 folder.resolve("tocsin.yml"),
-                "{rule_files: [rules.yml], scopes: {label: tenant, teams: {small: {limits:"
-                        + " {max_rules: 2}}}}}");
+                "{rule_files: [rules.yml], scopes: {label: tenant, allow: {source_tenants: [shop]},"
+                        + " teams: {small: {limits: {max_rules: 2}}}}}");
         Files.writeString(
                 folder.resolve("web.yml"),
                 """

@@ -189,6 +189,8 @@ class TenantPagesTest {
         }
         assertThat(expect(400, cluster.as("root").post(Client.path("all"), group)))
                 .contains("needs a tenant's group");
+        assertThat(expect(403, cluster.as("root").of("bank").post(Client.path("all"), group)))
+                .contains("scopes.allow.source_tenants");
         expect(202, cluster.as("both").of("shop").post(Client.path("all"), group));
 
         String version =

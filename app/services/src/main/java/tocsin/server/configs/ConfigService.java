@@ -170,6 +170,14 @@ public final class ConfigService {
         if (!compiled.isValid()) {
             throw ConfigException.invalid(compiled.errors());
         }
+        // A gateway with one credential for all tenants must not let each read the others.
+        for (RuleGroupSpec group : compiled.groups()) {
+            if (group.sourceTenants().isPresent() && !teams.allowsSourceTenants(group.scope())) {
+                throw new ConfigException(
+                        ConfigException.Kind.FORBIDDEN,
+                        "source_tenants: this tenant is not in scopes.allow.source_tenants");
+            }
+        }
         return compiled;
     }
 

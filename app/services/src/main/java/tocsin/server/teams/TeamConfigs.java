@@ -125,6 +125,11 @@ public final class TeamConfigs {
         return server.scopes();
     }
 
+    /// Whether a team may store a group with `source_tenants`.
+    public boolean allowsSourceTenants(Optional<Scope> team) {
+        return server.routing().fragments().orElseThrow().allowsSourceTenants(team);
+    }
+
     /// Parses a document, and changes nothing.
     public CompiledDocument compile(TeamDocument document) {
         return CompiledDocument.of(

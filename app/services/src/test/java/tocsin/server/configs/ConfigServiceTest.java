@@ -77,7 +77,9 @@ class ConfigServiceTest {
                                 Path.of("alertmanager.yml"),
                                 "{route: {receiver: a}, receivers: [{name: a}]}",
                                 new Problems())
-                        .orElseThrow(),
+                        .orElseThrow()
+                        .allowing(
+                                Path.of("tocsin.yml"), "scopes: {allow: {source_tenants: ['*']}}"),
                 List.of(),
                 scopes);
     }
