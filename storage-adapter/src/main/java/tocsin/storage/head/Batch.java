@@ -175,6 +175,14 @@ public final class Batch {
     }
 
     /// Whether a zero at the counter's start time would be in order for the selected series.
+    ///
+    /// @param timestamp that of the sample which follows the zero
+    public boolean takesStart(long start, long timestamp) {
+        window.expect(timestamp);
+        return takesStart(start);
+    }
+
+    /// The same without the sample, so it is false while the store is empty.
     public boolean takesStart(long start) {
         return start != 0 && window.takesInOrder(start) && current().endsBefore(start);
     }

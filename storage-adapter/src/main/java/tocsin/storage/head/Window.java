@@ -121,9 +121,7 @@ public final class Window {
 
     /// Classifies a timestamp, given the last one of its series.
     Verdict judge(long timestamp, long lastOfSeries, boolean hasSamples) {
-        if (!open) {
-            begin(timestamp);
-        }
+        expect(timestamp);
         if (timestamp >= oldestInOrder && timestamp > lastOfSeries) {
             // Since the batch began, the range may have been closed to be written to a block.
             return timestamp >= bounds.notBefore() ? Verdict.STORED : Verdict.STORED_LATE;
@@ -138,6 +136,13 @@ public final class Window {
             return timestamp < oldestInOrder ? Verdict.OUT_OF_BOUNDS : Verdict.OUT_OF_ORDER;
         }
         return timestamp >= oldestLate ? Verdict.STORED_LATE : Verdict.TOO_OLD;
+    }
+
+    /// Announces the next sample, which sets the window if the head is empty.
+    void expect(long timestamp) {
+        if (!open) {
+            begin(timestamp);
+        }
     }
 
     /// Whether a time is new enough for a sample in order.

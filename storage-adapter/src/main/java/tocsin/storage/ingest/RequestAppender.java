@@ -191,7 +191,7 @@ final class RequestAppender {
     }
 
     private boolean beginsAt(long start, long timestamp) {
-        return zerosAtStarts && start < timestamp && batch.takesStart(start);
+        return zerosAtStarts && start < timestamp && batch.takesStart(start, timestamp);
     }
 
     /// Appends an exemplar to the selected series.

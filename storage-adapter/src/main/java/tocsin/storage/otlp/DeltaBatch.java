@@ -204,7 +204,7 @@ final class DeltaBatch {
             throws RefusedSeriesException, IOException {
         // The start itself is the timestamp of the previous point, which may yet arrive.
         long at = delta.start() + 1;
-        if (delta.start() != 0 && at < delta.at() && batch.takesStart(at)) {
+        if (delta.start() != 0 && at < delta.at() && batch.takesStart(at, delta.at())) {
             store(at, total, totals);
         }
     }

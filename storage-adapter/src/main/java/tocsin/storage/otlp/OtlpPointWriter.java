@@ -237,7 +237,7 @@ final class OtlpPointWriter {
                 delta.add(selected, at, new Total(value, null));
                 return;
             }
-            if (batch.takesStart(zeroAt)) {
+            if (batch.takesStart(zeroAt, at)) {
                 batch.add(zeroAt, 0.0);
             }
             note(batch.add(at, value), series);
@@ -261,7 +261,7 @@ final class OtlpPointWriter {
             if (delta != null && !histogram.isStale()) {
                 delta.add(selected, at, new Total(0, histogram.toFloat()));
             } else {
-                if (batch.takesStart(zeroAt)) {
+                if (batch.takesStart(zeroAt, at)) {
                     batch.add(zeroAt, OtlpBuckets.zero(histogram));
                 }
                 note(batch.add(at, histogram), series);

@@ -314,6 +314,14 @@ final class OtlpDeltaTest {
     }
 
     @Test
+    void theFirstPointOfAnEmptyStoreGetsItsZero() throws Exception {
+        OtlpReceiver alone = receiver(MEMBERS.get(0)).withZerosAtStarts().withDeltaConversion();
+        alone.write(orders(2, 3));
+
+        assertThat(samples("orders_total")).isEqualTo(Map.of(1001L, 0.0, 2000L, 3.0));
+    }
+
+    @Test
     void theZeroAtTheStartLeavesRoomForTheEarlierPoint() throws Exception {
         OtlpReceiver alone = receiver(MEMBERS.get(0)).withZerosAtStarts().withDeltaConversion();
         alone.write(orders(2, 3));
