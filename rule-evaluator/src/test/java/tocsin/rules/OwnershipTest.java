@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Ownership among three members with different definitions and samples.
 class OwnershipTest {
@@ -148,6 +149,19 @@ class OwnershipTest {
         cluster.pass(30);
         assertThat(a.owners()).contains("b");
         assertThat(b.alerts()).isEqualTo(before);
+    }
+
+    @Test
+    void membersThatAllRefuseSeriesGoOnEvaluatingWithoutAPause() {
+        run();
+        List<String> owners = a.owners();
+        List.of(a, b, c).forEach(member -> member.coverage = SampleCoverage.OVER_CAPACITY);
+        cluster.pass(2);
+        assertThat(
+                        Stream.of(a, b, c)
+                                .mapToDouble(member -> member.metric("tocsin_rule_group_degraded"))
+                                .sum())
+                .isEqualTo(owners.size());
     }
 
     @Test

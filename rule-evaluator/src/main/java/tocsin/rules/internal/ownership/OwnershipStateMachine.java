@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.rules.RuleGroupMark;
+import tocsin.rules.SampleCoverage;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.replicated.GroupAssignment;
@@ -209,7 +210,7 @@ public final class OwnershipStateMachine {
         if (candidates.covered()) {
             coverageWait.clear();
             degraded = false;
-        } else if (!degraded && hasWaited(coverageWait)) {
+        } else if (!degraded && (lacksOnlyMemory() || hasWaited(coverageWait))) {
             degraded = true;
             LOG.atWarn()
                     .addKeyValue("group", key)
@@ -217,6 +218,11 @@ public final class OwnershipStateMachine {
                             "Rule group is degraded: no member has all the samples it reads, so the"
                                     + " most complete member evaluates it");
         }
+    }
+
+    /// The wait is for a copy of samples to finish. None would bring the series that were refused.
+    private boolean lacksOnlyMemory() {
+        return members.completeSince() == SampleCoverage.OVER_CAPACITY;
     }
 
     private void claim() {
