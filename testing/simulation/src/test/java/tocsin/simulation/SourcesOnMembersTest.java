@@ -126,6 +126,14 @@ final class SourcesOnMembersTest {
     }
 
     @Test
+    void allSourcesAreEvaluatedAtTheSameTimes() {
+        pass(2);
+        assertThat(group("eu").ticks().getFirst().slot().toEpochMilli() % SCRAPE.toMillis())
+                .isEqualTo(
+                        group("us").ticks().getFirst().slot().toEpochMilli() % SCRAPE.toMillis());
+    }
+
+    @Test
     void anotherMemberContinuesTheTimerOfASource() {
         pass(3);
         assertThat(fired()).isEmpty();

@@ -102,18 +102,27 @@ final class RuleQuery {
                             OverdueInputs.NONE,
                             samplesRead(result));
             case RuleSpec.Alerting alerting -> {
-                TemplateExpander templates = context.templates().templatesOf(group.spec());
-                List<AlertResult> alerts =
-                        AlertResult.of(
-                                alerting, result.samples(), tick.slot().toEpochMilli(), templates);
+                List<AlertResult> alerts = alerts(alerting, result.samples());
                 yield new Outcome.Evaluated(
                         List.of(),
-                        quotes.map(lines -> lines.addTo(alerts, result.samples(), templates))
-                                .orElse(alerts),
+                        alerts,
                         OverdueInputs.find(alerting, sources, open, alerts, sampleMillis),
                         samplesRead(result));
             }
         };
+    }
+
+    /// Most results are empty, and finding a group's storage for its templates costs more than they
+    /// do.
+    private List<AlertResult> alerts(RuleSpec.Alerting spec, List<Sample> samples)
+            throws EvaluationException {
+        if (samples.isEmpty()) {
+            return List.of();
+        }
+        TemplateExpander templates = context.templates().templatesOf(group.spec());
+        List<AlertResult> alerts =
+                AlertResult.of(spec, samples, tick.slot().toEpochMilli(), templates);
+        return quotes.map(lines -> lines.addTo(alerts, samples, templates)).orElse(alerts);
     }
 
     private OptionalLong samplesRead(Expression.Answer result) throws EvaluationException {

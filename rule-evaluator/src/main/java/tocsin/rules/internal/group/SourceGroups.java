@@ -48,7 +48,8 @@ public final class SourceGroups {
         return Labels.of(labels);
     }
 
-    /// The file as it was before [#copy].
+    /// The file as it was before [#copy]. It decides the evaluation times, as in each source's
+    /// server, so the copies run together and share their writes to disk.
     public static String writtenFile(String file) {
         return file.startsWith(SCHEME)
                 ? file.substring(file.indexOf('/', SCHEME.length()) + 1)

@@ -10,6 +10,7 @@ import tocsin.rules.internal.evaluation.GroupRun;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.internal.ownership.OwnershipStateMachine;
 import tocsin.rules.internal.ownership.RuleMembers;
 import tocsin.rules.internal.ownership.StateRecovery;
@@ -97,7 +98,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         this.interval = group.interval();
         this.slots =
                 Slots.of(
-                        group.spec().file(),
+                        SourceGroups.writtenFile(group.spec().file()),
                         group.spec().name(),
                         group.spec().extensions().phase(),
                         interval);
