@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.RoutingFragment.Source;
 import tocsin.inhibit.InhibitRule;
+import tocsin.integration.TemplateWording;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.routing.Route;
@@ -247,7 +248,10 @@ class FragmentReaderTest {
                                 new Problems(),
                                 _ -> {})
                         .orElseThrow();
-        assertThat(root.wording()).isSameAs(base.wording());
+        var server = (TemplateWording) base.wording();
+        assertThat(((OnCallTemplates) root.wording().templates()).templates())
+                .isSameAs(((OnCallTemplates) server.templates()).templates());
+        assertThat(root.wording().externalUrl()).isEqualTo(server.externalUrl());
     }
 
     @Test

@@ -136,7 +136,8 @@ class ExplainReasonsTest {
     }
 
     private static void writeSamples() throws Exception {
-        write(1_200, 1, "stopped");
+        // With a value that fires, this would also be an incident in a backlog.
+        write(1_200, 0, "stopped");
         for (int ago = 600; ago >= -540; ago -= 60) {
             write(ago, 1_000 - ago, "sparse");
         }
