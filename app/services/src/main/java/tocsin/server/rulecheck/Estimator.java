@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /// Works out from the inside of an expression which values it can have, and when it has any.
 ///
 /// @param recorded the estimates for recorded metrics
-/// @param neverTrue is told why a part of the expression can have no result
+/// @param neverTrue receives the reason why a part of the expression can have no result
 record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     /// These are 0 or 1.
     private static final Set<String> FLAGS = Set.of("up", "probe_success");
