@@ -7,7 +7,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
-import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
@@ -132,16 +131,7 @@ final class EscalationStepsTest {
     }
 
     private Alert fire(Member member, String instance) {
-        Alert brief = world.firing("Down", instance);
-        var alert =
-                new Alert(
-                        brief.labels(),
-                        Labels.EMPTY,
-                        brief.startsAt(),
-                        brief.startsAt().plus(Duration.ofDays(1)),
-                        brief.startsAt(),
-                        "",
-                        false);
+        Alert alert = world.firingForADay("Down", instance);
         member.post(alert);
         return alert;
     }

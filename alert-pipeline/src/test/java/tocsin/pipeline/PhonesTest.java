@@ -8,7 +8,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
-import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
@@ -202,16 +201,7 @@ final class PhonesTest {
     }
 
     private Alert fire(String name) {
-        Alert brief = world.firing(name, "1");
-        var alert =
-                new Alert(
-                        brief.labels(),
-                        Labels.EMPTY,
-                        brief.startsAt(),
-                        brief.startsAt().plus(Duration.ofDays(1)),
-                        brief.startsAt(),
-                        "",
-                        false);
+        Alert alert = world.firingForADay(name, "1");
         members.getLast().post(alert);
         return alert;
     }

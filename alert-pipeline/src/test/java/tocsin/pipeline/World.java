@@ -410,6 +410,19 @@ final class World {
                 true);
     }
 
+    /// An alert whose sender ends it in a day.
+    Alert firingForADay(String name, String instance) {
+        Instant now = loop.now();
+        return new Alert(
+                labels(name, instance),
+                Labels.EMPTY,
+                now,
+                now.plus(Duration.ofDays(1)),
+                now,
+                "",
+                false);
+    }
+
     /// An alert that resolves now.
     Alert resolved(String name, String instance, String... more) {
         Instant now = loop.now();
