@@ -88,15 +88,18 @@ final class TargetResolver {
 
     /// One page that is due for each receiver that has any.
     private Map<String, Page> duePages(Flush flush) {
-        Function<Alert, List<Page>> pages =
-                store.escalations()
-                        .unwrap(StepPages.class)
-                        .duePages(flush.key(), flush.route().receiver());
+        Function<Alert, List<Page>> pages = duePagesByAlert(flush);
         var byReceiver = new HashMap<String, Page>();
         for (Alert alert : flush.alerts()) {
             pages.apply(alert).forEach(page -> byReceiver.putIfAbsent(page.receiver(), page));
         }
         return byReceiver;
+    }
+
+    private Function<Alert, List<Page>> duePagesByAlert(Flush flush) {
+        return store.escalations()
+                .unwrap(StepPages.class)
+                .duePages(flush.key(), flush.route().receiver());
     }
 
     private static IncidentKey incident(Flush flush) {
@@ -233,10 +236,7 @@ final class TargetResolver {
                 yield _ -> overdue;
             }
             case DeliveryTarget.Escalation _ -> {
-                Function<Alert, List<Page>> pages =
-                        store.escalations()
-                                .unwrap(StepPages.class)
-                                .duePages(flush.key(), flush.route().receiver());
+                Function<Alert, List<Page>> pages = duePagesByAlert(flush);
                 yield alert ->
                         pages.apply(alert).stream()
                                 .anyMatch(page -> page.receiver().equals(key.receiver()));
