@@ -12,6 +12,7 @@ import tocsin.replica.Replication;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -180,6 +181,7 @@ public final class Heartbeats {
         }
         checkedAt = now;
         var missing = new HashSet<Labels>();
+        var statuses = new ArrayList<Status>();
         for (Heartbeat each : configured.values()) {
             if (map.get(each.name())
                     .filter(entry -> entry.confirmedAt().plus(CONFIRM_INTERVAL).isAfter(now))
@@ -187,6 +189,7 @@ public final class Heartbeats {
                 var _ = write(each, Optional.empty());
             }
             Status status = status(each);
+            statuses.add(status);
             Optional<Alert> firing = notices.firing(each.labels());
             if (status.state() != State.MISSING) {
                 // Without a newer ping, a peer has raised it under another timeout.
@@ -211,7 +214,7 @@ public final class Heartbeats {
         }
         raised.stream().filter(labels -> !missing.contains(labels)).forEach(notices::resolve);
         raised = missing;
-        metrics.checked(list());
+        metrics.checked(statuses);
     }
 
     private boolean mayStart(Status status) {
