@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
 import tocsin.server.api.alertmanager.BatchedList;
+import tocsin.server.api.tocsin.LoopCalls;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -53,7 +54,7 @@ final class BatchedReader<Q, A, V> implements BatchedList<V> {
     @Override
     public List<V> next() throws InterruptedException {
         while (ahead != null) {
-            List<A> found = PipelineAlerting.answer(ahead);
+            List<A> found = LoopCalls.await(ahead);
             askAhead();
             if (!found.isEmpty()) {
                 var part = new ArrayList<V>(found.size());

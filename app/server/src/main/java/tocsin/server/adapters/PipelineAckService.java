@@ -8,6 +8,7 @@ import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.receipt.internal.Replies;
 import tocsin.server.api.tocsin.AckService;
+import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.member.alerts.PipelinePart;
 
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class PipelineAckService implements AckService {
 
     @Override
     public List<Acknowledged> acknowledged() throws InterruptedException {
-        return PipelineAlerting.answer(part.loop().ask(() -> acknowledged(part.pipeline())));
+        return LoopCalls.await(part.loop().ask(() -> acknowledged(part.pipeline())));
     }
 
     private static List<Acknowledged> acknowledged(AlertPipeline pipeline) {
@@ -60,7 +61,7 @@ public final class PipelineAckService implements AckService {
 
     @Override
     public Optional<Alert> firing(Fingerprint id) throws InterruptedException {
-        return PipelineAlerting.answer(part.loop().ask(() -> firing(part.pipeline(), id)));
+        return LoopCalls.await(part.loop().ask(() -> firing(part.pipeline(), id)));
     }
 
     private Optional<Alert> firing(AlertPipeline pipeline, Fingerprint id) {
@@ -87,9 +88,6 @@ public final class PipelineAckService implements AckService {
 
     private <T> T order(Function<AlertPipeline, CompletionStage<T>> order)
             throws InterruptedException {
-        return PipelineAlerting.answer(
-                part.loop()
-                        .ask(() -> order.apply(part.pipeline()))
-                        .thenCompose(Function.identity()));
+        return LoopCalls.await(part.loop(), () -> order.apply(part.pipeline()));
     }
 }

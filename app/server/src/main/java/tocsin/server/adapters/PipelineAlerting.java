@@ -15,6 +15,7 @@ import tocsin.reason.Reason;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.BatchedList;
+import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.environment.Telemetry;
 import tocsin.server.http.ListingMemory;
 import tocsin.server.member.alerts.PipelinePart;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -60,27 +60,16 @@ public final class PipelineAlerting implements Alerting {
     }
 
     private <T> T ask(Function<AlertPipeline, T> question) throws InterruptedException {
-        return answer(part.loop().ask(() -> question.apply(part.pipeline())));
+        return LoopCalls.await(part.loop().ask(() -> question.apply(part.pipeline())));
     }
 
     private <T> T order(Function<AlertPipeline, CompletionStage<T>> order)
             throws InterruptedException {
-        return answer(ordered(order));
+        return LoopCalls.await(ordered(order));
     }
 
     private <T> CompletableFuture<T> ordered(Function<AlertPipeline, CompletionStage<T>> order) {
         return part.loop().ask(() -> order.apply(part.pipeline())).thenCompose(Function.identity());
-    }
-
-    static <T> T answer(CompletableFuture<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     @Override
@@ -95,7 +84,7 @@ public final class PipelineAlerting implements Alerting {
 
     @Override
     public int put(List<Alert> alerts) throws InterruptedException {
-        return answer(telemetry.ingest(alerts, () -> putting(alerts)));
+        return LoopCalls.await(telemetry.ingest(alerts, () -> putting(alerts)));
     }
 
     @Override

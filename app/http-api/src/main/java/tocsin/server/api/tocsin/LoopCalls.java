@@ -2,6 +2,7 @@ package tocsin.server.api.tocsin;
 
 import tocsin.loop.EventLoop;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -11,15 +12,20 @@ import java.util.function.Supplier;
 public final class LoopCalls {
     private LoopCalls() {}
 
-    /// Rethrows the cause, so that a disk error or a full loop gets its usual response.
+    /// Starts work on a loop, and waits for its result.
     public static <T> T await(EventLoop loop, Supplier<CompletionStage<T>> work)
             throws InterruptedException {
+        return await(loop.ask(work).thenCompose(result -> result));
+    }
+
+    /// Rethrows the cause, so that a disk error or a full loop gets its usual response.
+    public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
         try {
-            return loop.ask(work).thenCompose(result -> result).get();
+            return future.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause
                     ? cause
-                    : new IllegalStateException(e);
+                    : new IllegalStateException(String.valueOf(e.getMessage()), e);
         }
     }
 }
