@@ -14,6 +14,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.internal.time.RuleTiming;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.LateArrivals;
@@ -51,7 +52,6 @@ public record LoadedRuleSource(
         Supplier<List<Labels>> overLimit)
         implements RuleSource {
     private static final int MAX_REJECTIONS = 3;
-    private static final Duration MAX_REWIND = Duration.ofHours(4);
 
     @Override
     public List<RuleGroupView> groups() throws InterruptedException {
@@ -103,7 +103,7 @@ public record LoadedRuleSource(
                 List.of(
                         group.interval()
                                 .multipliedBy(config.own().evaluation().operation().mostCaughtUp()),
-                        MAX_REWIND));
+                        RuleTiming.DEFAULT.rewinding().reach()));
     }
 
     @Override
