@@ -88,11 +88,16 @@ public record PerSource(
                 fields.node().line());
     }
 
-    /// The first entry that selects a group. The groups of teams and of the API have none.
+    /// Whether an entry could select a group. None selects those of teams and of the API.
+    public static boolean isEligible(RuleGroupSpec group) {
+        return group.scope().isEmpty() && !group.file().contains("://");
+    }
+
+    /// The first entry that selects a group.
     public static Optional<PerSource> of(List<PerSource> entries, RuleGroupSpec group) {
-        return group.scope().isPresent() || group.file().contains("://")
-                ? Optional.empty()
-                : entries.stream().filter(entry -> entry.matches(group.file())).findFirst();
+        return isEligible(group)
+                ? entries.stream().filter(entry -> entry.matches(group.file())).findFirst()
+                : Optional.empty();
     }
 
     private boolean matches(String path) {

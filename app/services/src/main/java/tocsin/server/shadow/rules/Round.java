@@ -1,6 +1,7 @@
 package tocsin.server.shadow.rules;
 
 import tocsin.config.ShadowRules;
+import tocsin.config.internal.PerSource;
 import tocsin.labels.Labels;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.Selectors;
@@ -74,8 +75,7 @@ final class Round {
             return " Adding %s to the labels of evaluation.per_source avoids this."
                     .formatted(label);
         }
-        return rule.group().spec().scope().isEmpty()
-                        && !rule.group().spec().file().contains("://")
+        return PerSource.isEligible(rule.group().spec())
                         && local.readsEmbeddedStore(rule.group().spec())
                 ? " With evaluation.per_source and the label %s, the rule needs no change."
                         .formatted(label)
