@@ -12,6 +12,10 @@ public final class MainProcess {
     }
 
     public static List<String> withHeap(String heap, String... arguments) {
+        return withResources(heap, Runtime.getRuntime().availableProcessors(), arguments);
+    }
+
+    public static List<String> withResources(String heap, int cores, String... arguments) {
         String root = System.getProperty("tocsin.root");
         return Stream.concat(
                         Stream.of(
@@ -19,6 +23,7 @@ public final class MainProcess {
                                 "@" + root + "/tools/jvm.options",
                                 "-XX:TieredStopAtLevel=1",
                                 "-Xmx" + heap,
+                                "-XX:ActiveProcessorCount=" + cores,
                                 "-Dtocsin.home=" + root,
                                 "-cp",
                                 System.getProperty("java.class.path"),

@@ -6,6 +6,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
+import tocsin.metering.internal.CpuShares;
 import tocsin.promql.source.Patience;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -172,8 +174,23 @@ final class LabelIndex {
     ///
     /// @param previous an earlier result, whose order saves sorting the series that remain
     Found find(List<ValueTest> tests, List<MemSeries> previous, Patience patience) {
-        Found found;
-        boolean sorted;
+        Candidates candidates =
+                CpuShares.run(Optional.empty(), () -> search(tests, previous, patience));
+        if (!candidates.sorted()) {
+            candidates
+                    .found()
+                    .series()
+                    .sort((a, b) -> {
+                        patience.spend(COMPARISON);
+                        return a.labels().compareTo(b.labels());
+                    });
+        }
+        return candidates.found();
+    }
+
+    private record Candidates(Found found, boolean sorted) {}
+
+    private Candidates search(List<ValueTest> tests, List<MemSeries> previous, Patience patience) {
         lock.readLock().lock();
         try {
             RoaringBitmap ids = Search.matching(new Searchable(), tests, patience);
@@ -184,23 +201,15 @@ final class LabelIndex {
                     series.add(known);
                 }
             }
-            sorted = series.size() == ids.getCardinality();
+            boolean sorted = series.size() == ids.getCardinality();
             if (!sorted) {
                 series.forEach(known -> ids.remove(known.id()));
                 collect(ids, series, patience);
             }
-            found = new Found(series, next, drops);
+            return new Candidates(new Found(series, next, drops), sorted);
         } finally {
             lock.readLock().unlock();
         }
-        if (!sorted) {
-            found.series()
-                    .sort((a, b) -> {
-                        patience.spend(COMPARISON);
-                        return a.labels().compareTo(b.labels());
-                    });
-        }
-        return found;
     }
 
     private void collect(RoaringBitmap ids, List<MemSeries> into, Patience patience) {

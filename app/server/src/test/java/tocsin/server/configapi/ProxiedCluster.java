@@ -69,7 +69,7 @@ final class ProxiedCluster implements AutoCloseable {
         this(folder, members, flags -> TestMember.start(flags)::close);
     }
 
-    /// Members that are processes, so that each has its own heap.
+    /// Members that are processes, so that each has its own heap and its part of the cores.
     static ProxiedCluster ofProcesses(Path folder, int members, String heap) throws Throwable {
         return new ProxiedCluster(
                 folder,
@@ -77,8 +77,14 @@ final class ProxiedCluster implements AutoCloseable {
                 flags -> {
                     Process process =
                             new ProcessBuilder(
-                                            MainProcess.withHeap(
-                                                    heap, flags.toArray(String[]::new)))
+                                            MainProcess.withResources(
+                                                    heap,
+                                                    Math.max(
+                                                            1,
+                                                            Runtime.getRuntime()
+                                                                            .availableProcessors()
+                                                                    / members),
+                                                    flags.toArray(String[]::new)))
                                     .redirectErrorStream(true)
                                     .redirectOutput(
                                             ProcessBuilder.Redirect.appendTo(

@@ -10,8 +10,9 @@ import java.util.concurrent.Semaphore;
 /// [#spend].
 ///
 /// Virtual threads are not preempted. So a computation that outlasts its first slice waits for one
-/// of its owner's few turns, and then yields after every slice. An event loop cannot wait, so work
-/// on it gets a fixed number of steps instead. Confined to one thread.
+/// of its owner's few turns, and then yields after every slice, which counts towards the owner's
+/// [CpuShares]. An event loop cannot wait, so work on it gets a fixed number of steps instead.
+/// Confined to one thread.
 public final class Pacing {
     /// About two milliseconds.
     private static final long SLICE_STEPS = 20_000;
@@ -22,6 +23,7 @@ public final class Pacing {
 
     private final @Nullable String owner;
     private long stepsLeft;
+    private long sliceStart;
     private @Nullable Semaphore turn;
 
     /// @param users the computations that have a turn or wait for one
@@ -77,8 +79,11 @@ public final class Pacing {
                                         (turns, _) -> turns.plus(1))
                                 .free();
                 turn.acquireUninterruptibly();
+            } else {
+                CpuShares.PROCESS.charge(owner, System.nanoTime() - sliceStart);
             }
             Thread.yield();
+            sliceStart = System.nanoTime();
             stepsLeft = SLICE_STEPS;
         }
         return stepsLeft >= 0;

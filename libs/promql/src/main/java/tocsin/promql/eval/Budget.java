@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
+import tocsin.metering.internal.CpuShares;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.FloatHistogram;
@@ -248,9 +249,12 @@ final class Budget implements AutoCloseable, Patience {
     /// delay alert posts and notifications.
     @SuppressWarnings("ThreadPriorityCheck") // Yielding a virtual thread has a defined effect.
     private void yieldIfDue() {
-        if (System.nanoTime() - sliceStart > TIME_SLICE_NANOS
-                && Thread.currentThread().isVirtual()) {
-            Thread.yield();
+        long slice = System.nanoTime() - sliceStart;
+        if (slice > TIME_SLICE_NANOS) {
+            CpuShares.charge(slice);
+            if (Thread.currentThread().isVirtual()) {
+                Thread.yield();
+            }
             sliceStart = System.nanoTime();
         }
     }

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
+import tocsin.metering.internal.CpuShares;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
@@ -111,11 +112,11 @@ final class RuleRun {
         context.loop().surely(done);
     }
 
-    private void query(Runnable finished) {
+    private void query(Optional<String> share, Runnable finished) {
         var query = new RuleQuery(group, rule, tick, context, late, memory);
         context.io()
                 .execute(() -> {
-                    RuleQuery.Outcome outcome = run(query);
+                    RuleQuery.Outcome outcome = CpuShares.run(share, () -> run(query));
                     context.loop()
                             .surely(() -> {
                                 finished.run();

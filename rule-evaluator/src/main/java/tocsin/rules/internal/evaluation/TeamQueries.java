@@ -14,7 +14,8 @@ import java.util.Queue;
 
 /// Limits how many rules of a team query at once, so that one team's expensive rules leave CPU time
 /// for the others. Further rules wait in order. A group has one evaluation at a time, which bounds
-/// their number. Confined to the rules loop.
+/// their number. Without a limit, the team's long queries share half of the cores instead. Confined
+/// to the rules loop.
 public final class TeamQueries {
     private final EventLoop loop;
     private final Duration reportedWait;
@@ -25,7 +26,9 @@ public final class TeamQueries {
     @FunctionalInterface
     interface Query {
         /// Starts the query, which must run `finished` once, in a later task of the loop.
-        void start(Runnable finished);
+        ///
+        /// @param share the team whose share of the cores it uses
+        void start(Optional<String> share, Runnable finished);
     }
 
     private record Waiting(Query query, long sinceNanos) {}
@@ -51,7 +54,7 @@ public final class TeamQueries {
     void submit(RuleGroupSpec group, Query query) {
         Optional<String> name = group.scope().flatMap(scope -> scope.team(quotas.label()));
         if (name.isEmpty()) {
-            query.start(() -> {});
+            query.start(Optional.empty(), () -> {});
         } else {
             teams.computeIfAbsent(name.get(), Team::new).submit(query);
         }
@@ -80,7 +83,8 @@ public final class TeamQueries {
 
         private void start(Query query) {
             running++;
-            query.start(this::finished);
+            boolean unlimited = quotas.limitsOf(name).of(Limit.CONCURRENT_RULES) == 0;
+            query.start(unlimited ? Optional.of(name) : Optional.empty(), this::finished);
         }
 
         private void finished() {
