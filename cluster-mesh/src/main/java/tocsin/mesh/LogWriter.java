@@ -195,6 +195,11 @@ final class LogWriter<K> {
         }
     }
 
+    /// Whether there is nothing to flush or retry.
+    boolean isIdle() {
+        return batch.isEmpty() && !failing && answers.isEmpty();
+    }
+
     /// Flushes the batch and retries failed writes.
     void tick() {
         hear();

@@ -48,6 +48,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// delays clients while a live peer is stuck; lower lets a slow peer serve an older value.
     private static final int READ_AFTER_WRITE_TIMEOUTS = 10;
 
+    /// The ticks between the beats of a [Heartbeat].
+    private static final int HEARTBEAT_TICKS = 4;
+
     private final MapSchema<K, V> schema;
     private final EventLoop loop;
     private final Shared with;
@@ -59,12 +62,18 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private final ArrayDeque<Confirmation> waiting = new ArrayDeque<>();
     private BiPredicate<K, V> admission = (_, _) -> true;
     private boolean pumping;
+    private boolean opened;
     private boolean closed;
     private final long openedNanos;
     private final Heartbeat pauseDetector;
     private final StallDetector stalls;
     private boolean informed = true;
     private long tickOrigin;
+
+    /// The number of the scheduled tick, counted from [#tickOrigin].
+    private long nextTick = Long.MAX_VALUE;
+
+    private EventLoop.Timer tickTimer = () -> {};
 
     /// What the maps of a member share.
     ///
@@ -96,16 +105,37 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// @param origin on the monotonic clock; the maps of a mesh share it
     void open(long origin) {
         tickOrigin = origin;
+        opened = true;
         peersChanged();
-        scheduleTick();
     }
 
-    /// All maps tick together, so that their loops and connections wake up once.
+    /// Brings the next tick forward if there is new work. All maps tick on the same grid, so that
+    /// their loops and connections wake up once.
     private void scheduleTick() {
-        long tick = with.timing().tick().toNanos();
-        loop.after(
-                Duration.ofNanos(tick - Math.floorMod(loop.monotonicNanos() - tickOrigin, tick)),
-                this::tick);
+        if (!opened) {
+            return;
+        }
+        long length = with.timing().tick().toNanos();
+        long elapsed = loop.monotonicNanos() - tickOrigin;
+        long step = tickSpacing();
+        long due = (Math.floorDiv(elapsed, length * step) + 1) * step;
+        if (due < nextTick) {
+            nextTick = due;
+            tickTimer.cancel();
+            tickTimer = loop.after(Duration.ofNanos(due * length - elapsed), this::tick);
+        }
+    }
+
+    /// An idle map ticks only to compare digests, unless it must notice that its loop has stopped.
+    private long tickSpacing() {
+        if (schema.isContended()
+                || !informed
+                || !waiting.isEmpty()
+                || !queues.areIdle()
+                || !store.isIdle()) {
+            return 1;
+        }
+        return schema.isAwaited() ? HEARTBEAT_TICKS : with.timing().compareEvery();
     }
 
     void close() {
@@ -187,6 +217,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                         pumpSoon();
                         confirmation.durable();
                     }
+                    scheduleTick();
                     answered.complete(confirmation);
                 };
         store.trouble()
@@ -208,6 +239,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         public void put(K key, V value) {
             store.write(key, value);
             keys.add(key);
+            if (keys.size() == 1) {
+                scheduleTick();
+            }
         }
 
         @Override
@@ -257,6 +291,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private void await(List<K> keys, Confirmation confirmation) {
         queues.enqueue(keys, confirmation);
         waiting.add(confirmation);
+        scheduleTick();
     }
 
     /// Sends at the end of the turn, to batch its writes.
@@ -306,6 +341,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             case Frame.Items items -> antiEntropy.received(from, items);
             case Frame.Want want -> antiEntropy.received(from, want);
         }
+        scheduleTick();
     }
 
     private void receive(String from, Frame.Delta delta) {
@@ -403,6 +439,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         if (!closed) {
             queues.peersChanged().forEach(antiEntropy::begin);
             isInformed();
+            scheduleTick();
         }
     }
 
@@ -429,16 +466,24 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     boolean hasStalled() {
-        return stalls.hasStalled();
+        return schema.isContended() && stalls.hasStalled();
     }
 
     private void tick() {
         if (closed) {
             return;
         }
-        // Schedule first, so that an exception does not stop the ticks.
-        scheduleTick();
-        if (pauseDetector.isMissed()) {
+        long tick = nextTick;
+        nextTick = Long.MAX_VALUE;
+        try {
+            maintain(tick);
+        } finally {
+            scheduleTick();
+        }
+    }
+
+    private void maintain(long tick) {
+        if (schema.isAwaited() && pauseDetector.isMissed()) {
             queues.resyncAll().forEach(antiEntropy::begin);
         }
         pauseDetector.beat();
@@ -449,7 +494,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         lagGauge.set(queues.lagSeconds());
         queues.sendAgain();
         queues.pumpAll(store::encoded);
-        queues.dueForComparison().forEach(antiEntropy::begin);
+        queues.dueForComparison(tick).forEach(antiEntropy::begin);
     }
 
     /// Completes the writes that no peer confirmed in time.

@@ -137,7 +137,7 @@ final class PeerDeltaQueue<K> {
         if (!isIdle() || tick < compareAtTick) {
             return false;
         }
-        compareAtTick = tick + (inStep ? every : comparePause);
+        compareAtTick = inStep ? (tick / every + 1) * every : tick + comparePause;
         comparePause = Math.min(2 * comparePause, SLOWEST_COMPARING);
         return true;
     }

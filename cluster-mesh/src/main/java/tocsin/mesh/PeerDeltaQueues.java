@@ -46,7 +46,6 @@ final class PeerDeltaQueues<K> {
     private final Map<String, Long> unannounced = new LinkedHashMap<>();
 
     private Relay relay;
-    private long ticks;
 
     PeerDeltaQueues(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
         this.map = schema.name();
@@ -165,27 +164,26 @@ final class PeerDeltaQueues<K> {
 
     /// The peers to compare digests with in this tick. In each pair, the member with the lower name
     /// usually starts. In a large cluster, a member takes one peer at a time.
-    List<String> dueForComparison() {
-        ticks++;
+    List<String> dueForComparison(long tick) {
         if (!relay.isSmall()) {
-            return live.isEmpty() || (ticks % timing.compareEvery() != 0 && areInStep())
+            return live.isEmpty() || (tick % timing.compareEvery() != 0 && areInStep())
                     ? List.of()
-                    : List.of(rotating());
+                    : List.of(rotating(tick));
         }
         var due = new ArrayList<String>();
         live.forEach((peer, queue) -> {
             int rarely = links.self().compareTo(peer) < 0 ? 1 : RARER;
-            if (queue.isCompareDue(ticks, rarely * timing.compareEvery())) {
+            if (queue.isCompareDue(tick, rarely * timing.compareEvery())) {
                 due.add(peer);
             }
         });
         return due;
     }
 
-    private String rotating() {
+    private String rotating(long tick) {
         List<String> members = relay.members();
         int self = members.indexOf(links.self());
-        int step = 1 + (int) (((ticks * 0x9E3779B97F4A7C15L) >>> 33) % (members.size() - 1));
+        int step = 1 + (int) (((tick * 0x9E3779B97F4A7C15L) >>> 33) % (members.size() - 1));
         return members.get((self + step) % members.size());
     }
 
@@ -239,6 +237,11 @@ final class PeerDeltaQueues<K> {
         }
         long inStep = live.values().stream().filter(PeerDeltaQueue::isInStep).count();
         return relay.isSmall() ? inStep == live.size() : inStep >= IN_STEP_IN_LARGE;
+    }
+
+    /// Whether nothing is to be sent or awaited until the next regular comparison.
+    boolean areIdle() {
+        return busy.isEmpty() && unannounced.isEmpty() && (live.isEmpty() || areInStep());
     }
 
     /// Notes a message from a peer. One that is not yet reported as live may have more state.

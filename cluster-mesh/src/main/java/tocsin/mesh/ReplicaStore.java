@@ -60,6 +60,7 @@ final class ReplicaStore<K, V> {
     private long logged;
 
     private long compactedNanos;
+    private long changesAtTick = -1;
 
     ReplicaStore(MapSchema<K, V> schema, EventLoop loop, RecordLog log, MapReplica.Shared with) {
         this.schema = schema;
@@ -357,6 +358,12 @@ final class ReplicaStore<K, V> {
             log.compact(snapshot());
         }
         entriesGauge.set(contents.size());
+        changesAtTick = changes();
+    }
+
+    /// Whether [#tick] has only periodic work.
+    boolean isIdle() {
+        return changesAtTick == changes() && logWriter.isIdle();
     }
 
     private boolean isCompactionDue() {

@@ -66,6 +66,10 @@ final class Probes {
         this.prober = prober;
     }
 
+    boolean isEmpty() {
+        return own.isEmpty() && indirectProbes.isEmpty();
+    }
+
     boolean isUnderWay(String target) {
         return own.values().stream().anyMatch(probe -> probe.target.equals(target));
     }

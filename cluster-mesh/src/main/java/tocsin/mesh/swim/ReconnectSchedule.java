@@ -31,6 +31,11 @@ final class ReconnectSchedule {
         }
     }
 
+    /// When [#missing] next has to be asked.
+    long seedsAt() {
+        return seedsAt;
+    }
+
     boolean isTimeForTheDead(long nowNanos) {
         if (nowNanos < deadAt) {
             return false;

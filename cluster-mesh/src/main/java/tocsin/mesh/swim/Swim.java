@@ -34,8 +34,10 @@ public final class Swim {
     private final Probes probes = new Probes(new Asker());
     private final ReconnectSchedule reach;
     private Claim self;
+    private boolean started;
     private boolean left;
     private long expectedNanos;
+    private EventLoop.Timer timer = () -> {};
     private long sleptNanos;
     private long probeAt;
     private long gossipAt;
@@ -70,12 +72,14 @@ public final class Swim {
         probeAt = now + timing.probeInterval().toNanos();
         gossipAt = now;
         syncAt = now + timing.syncInterval().toNanos();
+        started = true;
         tick();
     }
 
     /// Updates the seed addresses.
     public void seeds(Set<String> addresses) {
         reach.seeds(addresses, activeNanos());
+        reschedule();
     }
 
     /// The live peers, sorted by name.
@@ -105,6 +109,7 @@ public final class Swim {
     /// Handles a refused connection.
     public void unreachable(String address) {
         probes.unreachable(address, activeNanos());
+        reschedule();
     }
 
     private long activeNanos() {
@@ -115,9 +120,8 @@ public final class Swim {
         if (left) {
             return;
         }
-        long tick = timing.tick().toNanos();
         long late = loop.monotonicNanos() - expectedNanos;
-        if (late > tick) {
+        if (late > timing.tick().toNanos()) {
             sleptNanos += late;
             if (late > timing.probeTimeout().toNanos() / 2) {
                 health.worse(1);
@@ -127,9 +131,38 @@ public final class Swim {
             look(activeNanos());
         } finally {
             // Reschedule even after an exception, or failure detection would stop.
-            expectedNanos = loop.monotonicNanos() + tick;
-            loop.after(timing.tick(), this::tick);
+            schedule(untilWork());
         }
+    }
+
+    /// Moves the next tick after an event. One that is overdue stays, to measure the delay.
+    private void reschedule() {
+        long remaining = expectedNanos - loop.monotonicNanos();
+        if (started && remaining > 0) {
+            long wait = untilWork();
+            if (wait < remaining || !isWaiting()) {
+                schedule(wait);
+            }
+        }
+    }
+
+    private void schedule(long nanos) {
+        timer.cancel();
+        expectedNanos = loop.monotonicNanos() + nanos;
+        timer = loop.after(Duration.ofNanos(nanos), this::tick);
+    }
+
+    /// Whether a timeout is running. Short ticks then find the pauses that must not count.
+    private boolean isWaiting() {
+        return !probes.isEmpty()
+                || !rumours.isEmpty()
+                || roster.all().stream().anyMatch(other -> !other.is(Standing.ALIVE));
+    }
+
+    private long untilWork() {
+        return isWaiting()
+                ? timing.tick().toNanos()
+                : Math.max(0, Math.min(probeAt, reach.seedsAt()) - activeNanos());
     }
 
     private void look(long now) {
@@ -251,6 +284,7 @@ public final class Swim {
         } catch (IllegalArgumentException e) {
             observer.refused("packet");
         }
+        reschedule();
     }
 
     private void received(Packet packet) {

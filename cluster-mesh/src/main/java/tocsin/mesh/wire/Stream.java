@@ -10,6 +10,7 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 
@@ -62,7 +63,13 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     void install(ChannelPipeline pipeline) {
-        pipeline.addLast(FRAMES, frames(Message.LARGEST_GREETING)).addLast(this);
+        // The messages that are queued together leave in one write.
+        pipeline.addLast(
+                        new FlushConsolidationHandler(
+                                FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES,
+                                true))
+                .addLast(FRAMES, frames(Message.LARGEST_GREETING))
+                .addLast(this);
     }
 
     private static LengthFieldBasedFrameDecoder frames(int largest) {

@@ -45,7 +45,7 @@ public final class Wire {
     private final Capabilities capabilities;
     private final WarningLimiter versionWarnings = new WarningLimiter();
     private final EventLoopGroup loops =
-            new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ConnectionPool lines = new ConnectionPool(this::dial);
     private final Map<Long, CompletableFuture<byte[]>> awaited = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
