@@ -24,8 +24,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -41,6 +43,9 @@ final class ReplicationClient {
     private final ReplicationMetrics metrics;
     private final Workers workers;
     private final BlockingScheduler scheduler;
+    private final Queue<Pending> pending = new ConcurrentLinkedQueue<>();
+
+    private record Pending(String peer, CompletableFuture<byte[]> response) {}
 
     /// When the bytes copied so far are within the rate limit.
     private final AtomicLong throttledUntil;
@@ -152,17 +157,27 @@ final class ReplicationClient {
     /// Stops waiting as soon as the peer leaves the cluster or this member shuts down.
     private byte[] await(String peer, CompletableFuture<byte[]> response)
             throws IOException, InterruptedException {
-        workers.checkRunning();
-        while (!scheduler.await(response, settings.retryInterval())) {
-            workers.checkRunning();
-            if (!peers().contains(peer)) {
-                throw new UnreachableException(peer, new TimeoutException());
-            }
-        }
+        var request = new Pending(peer, response.copy());
+        pending.add(request);
         try {
-            return response.get();
+            do {
+                workers.checkRunning();
+            } while (!scheduler.await(request.response(), settings.copyTimeout()));
+            workers.checkRunning();
+            return request.response().get();
         } catch (ExecutionException e) {
             throw new UnreachableException(peer, e.getCause());
+        } finally {
+            pending.remove(request);
+        }
+    }
+
+    /// Fails the requests to all other peers.
+    void retainFor(Set<String> live) {
+        for (Pending request : pending) {
+            if (!live.contains(request.peer())) {
+                request.response().completeExceptionally(new TimeoutException());
+            }
         }
     }
 }

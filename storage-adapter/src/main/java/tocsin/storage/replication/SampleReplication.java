@@ -176,10 +176,20 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                     CompletableFuture.completedFuture(request)
                             .thenApplyAsync(server::handle, workers));
         }
+        workers.onClose(() -> client.retainFor(Set.of()));
+        Runnable copySamples =
+                workers.onDemand("copy recent samples", this::lacksSamples, this::fillGaps);
+        Runnable copyBlocks =
+                workers.onDemand("copy blocks", () -> blocks.pending() > 0, blocks::copyAll);
         workers.repeat(
-                "follow membership", settings.retryInterval(), () -> true, this::followMembership);
-        workers.repeat("copy recent samples", settings.retryInterval(), () -> true, this::fillGaps);
-        workers.repeat("copy blocks", settings.pollInterval(), () -> true, blocks::copyAll);
+                "follow membership",
+                settings.retryInterval(),
+                () -> true,
+                () -> {
+                    followMembership();
+                    copySamples.run();
+                    copyBlocks.run();
+                });
         workers.repeat(
                 "find needed blocks",
                 settings.recheckInterval(),
@@ -200,6 +210,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         try {
             Set<String> live = client.peers();
             log.retainFor(live);
+            client.retainFor(live);
             live.stream().filter(peer -> !streams.containsKey(peer)).forEach(this::follow);
             List.copyOf(streams.values()).stream()
                     .filter(stream -> !live.contains(stream.peer()))
@@ -271,6 +282,12 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                     .filter(stream -> stream.gap().need() == Need.NOTHING)
                     .forEach(stream -> stream.require(Need.REPAIR));
         }
+    }
+
+    private boolean lacksSamples() {
+        return local.rejected().exist()
+                || streams.values().stream()
+                        .anyMatch(stream -> stream.gap().need() != Need.NOTHING);
     }
 
     private void fillGaps() throws IOException, InterruptedException {

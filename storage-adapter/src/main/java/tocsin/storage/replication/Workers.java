@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /// Runs the background tasks of replication, and retries them after a failure.
@@ -27,6 +28,10 @@ final class Workers implements Executor, AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+
     Workers(BlockingScheduler scheduler, ReplicationSettings settings, ReplicationMetrics metrics) {
         this.scheduler = scheduler;
         this.settings = settings;
@@ -40,12 +45,38 @@ final class Workers implements Executor, AutoCloseable {
 
     /// Repeats a step, with a pause before each iteration, while `condition` holds.
     void repeat(String operation, Duration pause, BooleanSupplier condition, Step step) {
+        start(
+                operation,
+                () -> {
+                    while (condition.getAsBoolean()) {
+                        pause(pause);
+                        retry(operation, condition, step);
+                    }
+                });
+    }
+
+    /// Returns a trigger that starts a step in the background, if it is due and not running.
+    Runnable onDemand(String operation, BooleanSupplier due, Step step) {
+        var running = new AtomicBoolean();
+        return () -> {
+            if (due.getAsBoolean() && running.compareAndSet(false, true)) {
+                start(
+                        operation,
+                        () -> {
+                            try {
+                                retry(operation, () -> true, step);
+                            } finally {
+                                running.set(false);
+                            }
+                        });
+            }
+        };
+    }
+
+    private void start(String operation, Task task) {
         execute(() -> {
             try {
-                while (condition.getAsBoolean()) {
-                    pause(pause);
-                    retry(operation, condition, step);
-                }
+                task.run();
             } catch (InterruptedException e) {
                 LOG.atDebug().addKeyValue("operation", operation).log("Replication task stopped");
             }
@@ -82,6 +113,11 @@ final class Workers implements Executor, AutoCloseable {
         if (scheduler.await(closed, duration)) {
             throw new InterruptedException("sample replication is closed");
         }
+    }
+
+    /// Calls back when replication closes, before it waits for the tasks.
+    void onClose(Runnable listener) {
+        var _ = closed.thenRun(listener);
     }
 
     void checkRunning() throws InterruptedException {
