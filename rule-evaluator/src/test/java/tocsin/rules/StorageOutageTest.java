@@ -48,6 +48,13 @@ class StorageOutageTest {
     }
 
     @Test
+    void anOutageThatEndsDuringAnEvaluationLosesNoPoint() {
+        world.failingQueries = 1;
+        pass(60);
+        assertThat(recorded()).hasSize(4).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
     void anErrorInTheQueryIsNotRepeated() {
         world.failures.put("load", "many-to-many matching");
         pass(600);

@@ -47,6 +47,10 @@ final class World implements Expressions, SampleSink, Replication {
     boolean shared;
     boolean slow;
     boolean storageIsDown;
+
+    /// The number of queries that fail before the storage is back.
+    int failingQueries;
+
     Duration pace = Duration.ofSeconds(45);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
     final Map<String, Long> read = new HashMap<>();
@@ -212,7 +216,7 @@ final class World implements Expressions, SampleSink, Replication {
 
             @Override
             public List<Sample> evaluate(long atMillis) throws EvaluationException {
-                String failure = storageIsDown ? "503" : failures.get(text);
+                String failure = storageIsDown || failingQueries-- > 0 ? "503" : failures.get(text);
                 if (failure != null) {
                     throw new EvaluationException(failure);
                 }

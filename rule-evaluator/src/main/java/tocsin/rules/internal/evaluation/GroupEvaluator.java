@@ -89,6 +89,21 @@ public final class GroupEvaluator {
         return started;
     }
 
+    /// Evaluates some rules of a finished evaluation again.
+    public void retry(Tick tick, Set<Rule> rules, Predicate<Rule> permitted, Runnable then) {
+        new GroupRun(
+                        group,
+                        context,
+                        late,
+                        tick,
+                        permitted,
+                        _ -> {
+                            context.metrics().groupResults(group.key(), group.rules());
+                            then.run();
+                        })
+                .start(rules);
+    }
+
     private void updateMetrics(Tick tick) {
         context.metrics().groupEvaluated(group.key(), lastDuration, context.loop().now());
         context.metrics().groupResults(group.key(), group.rules());

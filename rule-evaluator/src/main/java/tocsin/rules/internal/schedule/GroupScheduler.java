@@ -22,11 +22,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
@@ -72,6 +75,9 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     private boolean awaitsPredecessor;
 
     private Runnable onStopped = () -> {};
+
+    /// The rules that failed in the last evaluation, although their storage was available.
+    private Set<Rule> knownToFail = Set.of();
 
     /// Whether the previous evaluation's series were written by this process.
     private boolean knowsSeries;
@@ -434,23 +440,47 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         GroupRun started =
                 evaluator.evaluate(
                         tick,
-                        rule ->
-                                ownership.hasUsableSamples()
-                                        && (!group.needsOwner(rule) || ownership.term() == term),
-                        run -> {
-                            if (mayHaveLostStorage(tick) && ownership.term() == term) {
-                                probeStorage(available -> {
-                                    if (available || ownership.term() != term) {
-                                        evaluated(run, term);
-                                    } else {
-                                        awaitStorage(run);
-                                    }
-                                });
-                            } else {
-                                evaluated(run, term);
-                            }
-                        });
+                        permitted(term),
+                        run -> checkStorage(run, term, /* mayRetry= */ true));
         current = Optional.of(started);
+    }
+
+    private Predicate<Rule> permitted(long term) {
+        return rule ->
+                ownership.hasUsableSamples()
+                        && (!group.needsOwner(rule) || ownership.term() == term);
+    }
+
+    /// A storage that answers now may have been down when a rule failed, so new failures are
+    /// retried.
+    private void checkStorage(GroupRun run, long term, boolean mayRetry) {
+        if (!mayHaveLostStorage(run.tick()) || ownership.term() != term) {
+            evaluated(run, term);
+            return;
+        }
+        probeStorage(available -> {
+            Set<Rule> newlyFailed = new HashSet<>(failedRules());
+            newlyFailed.removeAll(knownToFail);
+            if (ownership.term() != term) {
+                evaluated(run, term);
+            } else if (!available) {
+                awaitStorage(run);
+            } else if (mayRetry && !newlyFailed.isEmpty()) {
+                evaluator.retry(
+                        run.tick(),
+                        newlyFailed,
+                        permitted(term),
+                        () -> checkStorage(run, term, false));
+            } else {
+                evaluated(run, term);
+            }
+        });
+    }
+
+    private Set<Rule> failedRules() {
+        return group.rules().stream()
+                .filter(rule -> rule.state().health() == RuleHealth.ERROR)
+                .collect(Collectors.toSet());
     }
 
     private void evaluated(GroupRun run, long term) {
@@ -472,8 +502,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                 && !group.readsPushedSamples()
                 && context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK
                 && context.progress().of(group.key()).isPresent()
-                && group.rules().stream()
-                        .anyMatch(rule -> rule.state().health() == RuleHealth.ERROR);
+                && !failedRules().isEmpty();
     }
 
     /// A trivial query tells an outage of the storage from an error in a rule.
@@ -531,6 +560,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     private void commit(GroupRun run) {
         Tick tick = run.tick();
         knowsSeries = true;
+        knownToFail = failedRules();
         if (tick.owned() && !tick.again()) {
             ownership.evaluated(tick.slot());
             evaluator.checkpoint(tick.slot(), ownership.epoch(), planner.historyAfter(run));
