@@ -33,7 +33,10 @@ public final class DurableLog implements RecordLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(DurableLog.class);
     private static final long SMALLEST_COMPACTION = 1 << 20;
-    private static final int BUFFER = 256 << 10;
+
+    /// Small, because each of some thirty maps has a log.
+    private static final int BUFFER = 32 << 10;
+
     private static final String SUFFIX = ".log";
 
     private final Path folder;
