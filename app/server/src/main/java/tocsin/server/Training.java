@@ -21,6 +21,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,8 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /// Training runs for the AOT caches. One starts a temporary member and exercises it, which halves
-/// the time of later starts and of their first queries. The other runs the `check` subcommands.
+/// the time of later starts and of their first queries, and lowers the cost of a first storm. The
+/// other runs the `check` subcommands.
 final class Training {
     private static final List<String> PAGES =
             List.of(
@@ -49,6 +51,12 @@ final class Training {
                     "/status",
                     "/receivers");
     private static final String CONFIG = "route: {receiver: none}\nreceivers: [{name: none}]\n";
+
+    /// Enough notifications to profile delivery.
+    private static final int STORM_BATCHES = 40;
+
+    private static final Duration STORM_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration STORM_POLL = Duration.ofMillis(500);
 
     /// Enough to profile ingestion, because a storm leaves no time for warm-up.
     private static final int BATCHES = 400;
@@ -122,14 +130,16 @@ final class Training {
             throw new IllegalStateException("the training's flags were not accepted: " + request);
         }
         try (var lifecycle = new Lifecycle()) {
-            visit(Assembly.open(options, lifecycle).addresses().getFirst());
+            visit(Assembly.open(options, lifecycle).addresses().getFirst(), config);
         }
     }
 
-    private static void visit(InetSocketAddress address) throws IOException, InterruptedException {
+    private static void visit(InetSocketAddress address, Path config)
+            throws IOException, InterruptedException {
         String base = "http://127.0.0.1:" + address.getPort();
         try (var client = HttpClient.newHttpClient()) {
             post(client, base, "[{\"labels\":{\"alertname\":\"x\"}}]");
+            storm(client, base, config);
             for (int i = 0; i < BATCHES; i++) {
                 post(client, base, batch(i / TWICE));
             }
@@ -143,6 +153,32 @@ final class Training {
         // Loads the HTTP client, which subcommands and notifications both use.
         if (Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + base) != 0) {
             throw new IOException("`alert query` failed");
+        }
+    }
+
+    /// Notifies the member's own inbox of a group for each instance.
+    private static void storm(HttpClient client, String base, Path config)
+            throws IOException, InterruptedException {
+        Files.writeString(config, """
+            route:
+              receiver: none
+              routes: [{matchers: [severity=critical], receiver: inbox, group_by: [alertname, instance], group_wait: 1s}]
+            receivers: [{name: none}, {name: inbox, webhook_configs: [{url: '%s/api/tocsin/v1/inbox'}]}]
+            """.formatted(base));
+        ask(client, base + "/-/reload", "");
+        for (int i = 0; i < STORM_BATCHES; i++) {
+            post(client, base, batch(i).replace("warning", "critical"));
+        }
+        var metrics = HttpRequest.newBuilder(URI.create(base + "/metrics")).build();
+        String done =
+                "alertmanager_notification_latency_seconds_count{integration=\"webhook\"} "
+                        + STORM_BATCHES * BATCH;
+        Instant deadline = Instant.now().plus(STORM_TIMEOUT);
+        while (!client.send(metrics, BodyHandlers.ofString()).body().contains(done)) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IOException("the notifications were not sent within " + STORM_TIMEOUT);
+            }
+            Thread.sleep(STORM_POLL);
         }
     }
 
