@@ -78,7 +78,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// What the maps of a member share.
     ///
     /// @param lastAlive when this member last ran, in epoch milliseconds; 0 if unknown
-    /// @param informed called when a map has received the state of all peers
+    /// @param informed called when a map has received the state of all peers, or has recovered from
+    ///   a stall
     record Shared(
             Links links,
             HybridClock clock,
@@ -487,7 +488,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             queues.resyncAll().forEach(antiEntropy::begin);
         }
         pauseDetector.beat();
-        stalls.beat();
+        if (schema.isContended() && stalls.beat()) {
+            with.informed().run();
+        }
         isInformed();
         store.tick();
         giveUp(loop.monotonicNanos());

@@ -19,13 +19,25 @@ final class StallDetector {
         recoveredNanos = beatNanos;
     }
 
-    /// Records that the loop runs. Call this at every tick.
-    void beat() {
+    /// Records that the loop runs, and returns whether it has just recovered from a stall. Call
+    /// this at every tick.
+    boolean beat() {
         long now = loop.monotonicNanos();
-        if (now - beatNanos > longestGapNanos) {
-            recoveredNanos = now + ClusterTiming.DEFAULT.syncTimeout().toNanos();
+        long gap = now - beatNanos;
+        boolean wasRecovering = beatNanos - recoveredNanos < 0;
+        if (gap > longestGapNanos) {
+            recoveredNanos = now + Math.max(recoveredNanos - now, recoveryNanos(gap));
         }
         beatNanos = now;
+        return wasRecovering && !hasStalled();
+    }
+
+    /// Peers drop a member only after twice the longest gap. After a shorter stall, as for garbage
+    /// collection, it only has to show that it keeps running.
+    private long recoveryNanos(long gap) {
+        return gap > 2 * longestGapNanos
+                ? ClusterTiming.DEFAULT.syncTimeout().toNanos()
+                : longestGapNanos / 3;
     }
 
     /// Whether the last stall is so recent that the peers' state may still be arriving.

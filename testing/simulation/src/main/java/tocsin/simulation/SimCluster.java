@@ -147,15 +147,16 @@ final class SimCluster implements AutoCloseable {
         Instant next = from;
         while (next.isBefore(to)) {
             var pause = Duration.ofMillis(choice.nextLong(100, 4_000));
-            at(
-                    next,
-                    () -> {
-                        Objects.requireNonNull(live.get(name)).loop().pause(pause);
-                        network.unresponsive(name, pause);
-                    });
+            at(next, () -> pause(name, pause));
             next = next.plus(pause).plusMillis(choice.nextLong(10, 300));
         }
         return next;
+    }
+
+    /// Stops a member's process for a while.
+    void pause(String name, Duration span) {
+        Objects.requireNonNull(live.get(name)).loop().pause(span);
+        network.unresponsive(name, span);
     }
 
     /// Ends all partitions and packet loss.

@@ -47,6 +47,24 @@ final class StarvedMemberTest {
         }
     }
 
+    @Test
+    void aShortPauseDelaysAPageByNoMoreThanItsLength() {
+        var pause = Duration.ofMillis(1_500);
+        try (var cluster = new PipelineCluster(0, 3)) {
+            cluster.advance(Duration.ofSeconds(10));
+            Episode episode = cluster.begin("Down", "i");
+            cluster.advance(Duration.ofSeconds(1));
+            cluster.names().forEach(name -> cluster.members.pause(name, pause));
+            cluster.advance(Duration.ofSeconds(20));
+            cluster.end(episode);
+            cluster.advance(Duration.ofMinutes(1));
+
+            var pages = new Pages(cluster.receiver.pages());
+            assertThat(pages.copies()).isEmpty();
+            assertOnTime(pages, List.of(episode), PipelineCluster.GROUP_WAIT.plus(pause), 0);
+        }
+    }
+
     private static List<Episode> run(
             PipelineCluster cluster, List<String> starved, RandomGenerator random) {
         cluster.advance(Duration.ofSeconds(10));
