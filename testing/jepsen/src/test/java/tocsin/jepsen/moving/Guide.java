@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// A reader of the guide to moving rules, with a directory in which one member runs.
+/// A reader of the guides to migration and to moving rules, with a directory in which one member
+/// runs.
 final class Guide implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Path PAGE =
-            Path.of(System.getProperty("tocsin.root"), "docs/guides/moving-rules.md");
+    private static final Path GUIDES = Path.of(System.getProperty("tocsin.root"), "docs/guides");
 
     final Endpoints endpoints = new Endpoints();
     private final Path folder;
@@ -40,11 +40,25 @@ final class Guide implements AutoCloseable {
                         .formatted(endpoints.address()));
     }
 
+    private static String text() throws IOException {
+        return Files.readString(GUIDES.resolve("migration.md"))
+                + "\n## \n"
+                + Files.readString(GUIDES.resolve("moving-rules.md"));
+    }
+
+    /// The first command with this beginning, from a code block or a sentence.
+    static String printed(String beginning) throws IOException {
+        return Pattern.compile("(?m)(?:^ *|`)(" + Pattern.quote(beginning) + "[^`\n]*)")
+                .matcher(text())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
     /// The text under a heading.
     static String section(String heading) throws IOException {
-        return Files.readString(PAGE)
-                .split(Pattern.quote("\n## " + heading + "\n"), -1)[1]
-                .split("\n## ", -1)[0];
+        return text().split(Pattern.quote("\n## " + heading + "\n"), -1)[1].split("\n## ", -1)[0];
     }
 
     /// The first code block in a language under a heading.
@@ -80,7 +94,7 @@ final class Guide implements AutoCloseable {
     }
 
     /// Starts the member on a free port, and waits until it is ready.
-    void start(String printed) {
+    Daemon start(String printed) {
         var daemon =
                 new Daemon(
                         "tocsin",
@@ -92,6 +106,28 @@ final class Guide implements AutoCloseable {
         daemons.add(daemon);
         daemon.start();
         Waiting.until("Tocsin is ready", TIMEOUT, () -> Http.get(uri("/-/ready")).status() == 200);
+        return daemon;
+    }
+
+    /// Starts a real Alertmanager with the member's configuration file.
+    Daemon alertmanager(String listen, Path storage) {
+        var daemon =
+                new Daemon(
+                        "alertmanager",
+                        folder.resolve("alertmanager.log"),
+                        List.of(
+                                Commands.require("prometheus-alertmanager").toString(),
+                                "--config.file=" + folder.resolve("alertmanager.yml"),
+                                "--storage.path=" + storage,
+                                "--cluster.listen-address=",
+                                "--web.listen-address=" + listen));
+        daemons.add(daemon);
+        daemon.start();
+        Waiting.until(
+                "Alertmanager is ready",
+                TIMEOUT,
+                () -> Http.get(URI.create("http://" + listen + "/-/ready")).status() == 200);
+        return daemon;
     }
 
     /// Starts a real Prometheus, whose rules are in `NAME/rules.yml`.
