@@ -159,12 +159,15 @@ final class Training {
     /// Notifies the member's own inbox of a group for each instance.
     private static void storm(HttpClient client, String base, Path config)
             throws IOException, InterruptedException {
-        Files.writeString(config, """
-            route:
-              receiver: none
-              routes: [{matchers: [severity=critical], receiver: inbox, group_by: [alertname, instance], group_wait: 1s}]
-            receivers: [{name: none}, {name: inbox, webhook_configs: [{url: '%s/api/tocsin/v1/inbox'}]}]
-            """.formatted(base));
+        Files.writeString(
+                config,
+                """
+                route:
+                  receiver: none
+                  routes: [{matchers: [severity=critical], receiver: inbox, group_by: [alertname, instance], group_wait: 1s}]
+                receivers: [{name: none}, {name: inbox, webhook_configs: [{url: '%s/api/tocsin/v1/inbox'}]}]
+                """
+                        .formatted(base));
         ask(client, base + "/-/reload", "");
         for (int i = 0; i < STORM_BATCHES; i++) {
             post(client, base, batch(i).replace("warning", "critical"));

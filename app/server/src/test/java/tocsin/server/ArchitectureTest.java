@@ -45,7 +45,7 @@ class ArchitectureTest {
 
     /// Packages that may measure elapsed time, for metrics and timeouts only.
     private static final List<String> MAY_MEASURE =
-            List.of("tocsin.promql.eval", "tocsin.storage", "tocsin.gotemplate");
+            List.of("tocsin.promql.eval", "tocsin.storage", "tocsin.gotemplate", "tocsin.metering");
 
     /// Exceptions to [#MAY_MEASURE], whose timeouts are part of a protocol.
     private static final List<String> RUN_IN_VIRTUAL_TIME =
