@@ -26,7 +26,14 @@ final class DiskLogs implements MapLogs {
         folder = home.folder().resolve("state");
         disk = lifecycle.opened("disk", new DiskThread("disk"));
         try {
-            marker = lifecycle.opened("last-alive marker", LastAliveMarker.begin(home.folder()));
+            marker =
+                    lifecycle.opened(
+                            "last-alive marker",
+                            LastAliveMarker.begin(
+                                    home.folder(),
+                                    () ->
+                                            Runtime.getRuntime().totalMemory()
+                                                    - Runtime.getRuntime().freeMemory()));
         } catch (IOException e) {
             throw new StartException("cannot read " + home.folder() + ": " + e, e);
         }

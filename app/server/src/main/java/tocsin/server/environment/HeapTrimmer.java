@@ -60,8 +60,9 @@ final class HeapTrimmer implements Runnable {
                         .addKeyValue("pause_ms", pause.toMillis())
                         .addKeyValue("live", MemoryPool.size(live))
                         .log(
-                                "A full garbage collection paused the member; add -XX:+UseG1GC to"
-                                        + " TOCSIN_JAVA_OPTS to shorten the pauses");
+                                "A full garbage collection paused the member. With a heap of 2 GiB"
+                                        + " or more, its next start will use G1, which pauses less;"
+                                        + " otherwise add -XX:+UseG1GC to TOCSIN_JAVA_OPTS");
             }
         }
     }

@@ -4,15 +4,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// Touches a file every minute, so that the next start knows how long the member was down. The maps
-/// cannot show that, because they may be idle for days.
+/// cannot show that, because they may be idle for days. Its second line is the heap in use, in MiB,
+/// by which `tools/collector.sh` chooses the garbage collector.
 final class LastAliveMarker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LastAliveMarker.class);
 
@@ -22,19 +25,28 @@ final class LastAliveMarker implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("pulse").daemon(true).factory());
 
-    private LastAliveMarker(Path file, long before) {
+    private final LongSupplier heapBytes;
+
+    /// The recent peak, which fades over some hours. It outlasts a restart, after which the heap is
+    /// at first empty.
+    private long heapMib;
+
+    private LastAliveMarker(Path file, long before, LongSupplier heapBytes) throws IOException {
+        this.heapBytes = heapBytes;
+        this.heapMib = before == 0 ? 0 : storedHeapMib(file);
         this.file = file;
         this.before = before;
     }
 
     /// Reads the previous time, and starts updating it.
-    static LastAliveMarker begin(Path folder) throws IOException {
+    static LastAliveMarker begin(Path folder, LongSupplier heapBytes) throws IOException {
         Path file = folder.resolve("alive");
         long before = Files.exists(file) ? Files.getLastModifiedTime(file).toMillis() : 0;
-        var lastAliveMarker = new LastAliveMarker(file, before);
+        var lastAliveMarker = new LastAliveMarker(file, before, heapBytes);
+        lastAliveMarker.mark();
         var _ =
                 lastAliveMarker.timer.scheduleWithFixedDelay(
-                        lastAliveMarker::mark, 0, 1, TimeUnit.MINUTES);
+                        lastAliveMarker::mark, 1, 1, TimeUnit.MINUTES);
         return lastAliveMarker;
     }
 
@@ -44,9 +56,18 @@ final class LastAliveMarker implements AutoCloseable {
         return before;
     }
 
+    private static long storedHeapMib(Path file) throws IOException {
+        return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                .filter(line -> line.matches("\\d{1,9}"))
+                .mapToLong(Long::parseLong)
+                .findFirst()
+                .orElse(0);
+    }
+
     private void mark() {
+        heapMib = Math.max(heapBytes.getAsLong() >> 20, heapMib * 99 / 100);
         try {
-            Files.writeString(file, Instant.now() + "\n");
+            Files.writeString(file, Instant.now() + "\n" + heapMib + "\n");
         } catch (IOException e) {
             LOG.atDebug().addKeyValue("file", file).log("Updating the last-alive marker failed", e);
         }
