@@ -32,7 +32,8 @@ import java.util.stream.IntStream;
 
 /// On three processes, the tenant `shop` does one harmful thing after another, and undoes none.
 /// Neither it nor `bank` has a limit. The bank's pages must stay on time, and it must be able to
-/// change its configuration. It measures real time, so it needs a quiet machine.
+/// change its configuration. It measures real time, so it needs a quiet machine. With fewer cores
+/// than members, it fails in the storm: their full garbage collections coincide.
 @Tag("soak")
 class TeamFairnessTest {
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
