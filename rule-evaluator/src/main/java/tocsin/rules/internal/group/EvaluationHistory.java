@@ -32,7 +32,12 @@ public final class EvaluationHistory {
         }
     }
 
+    /// A retry takes the place of the attempt that failed.
     public void add(Evaluation evaluation) {
+        Evaluation last = evaluations.peekFirst();
+        if (last != null && !last.error().isEmpty() && last.due().equals(evaluation.due())) {
+            evaluations.removeFirst();
+        }
         if (evaluations.size() == LIMIT) {
             evaluations.removeLast();
         }
