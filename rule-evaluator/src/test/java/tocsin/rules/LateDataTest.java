@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 
 /// Settling, holding and rewinding, case by case. [InvariantsTest] combines them at random.
 class LateDataTest {
@@ -386,6 +387,46 @@ class LateDataTest {
         cluster.pass(5);
         assertThat(pages()).containsExactly("90-150");
         assertThat(member.metric("tocsin_rule_rewinds")).isOne();
+    }
+
+    /// A rewind would read the last sample of the spike for as long as samples are old.
+    @ParameterizedTest
+    @CsvSource({"a, 1", "b, 1", "c, 1", "a, 5", "b, 5", "c, 5"})
+    void aRestartInAClusterPagesForNoSpikeOfAnOldSeries(String name, int batch) {
+        cluster.scrape(REQUESTS, second -> second, PUNCTUAL);
+        cluster.scrape(
+                LOAD,
+                high(165, 240),
+                second -> Math.ceilDiv(second, 15L * batch) * 15 * batch + 180);
+        load(
+                "{record: 'host:rate', expr: 'rate(requests[1m])'}, {alert: High, expr: load == 1,"
+                        + " for: 2m}, {alert: Busy, expr: 'host:rate > 2'}");
+        Map<String, TestCluster.Member> members = startPeers();
+        passUntil(370);
+        members.get(name).kill();
+        passUntil(410);
+        cluster.start(name).load("rules.yml", file);
+        // Its peers' results keep arriving, and affect only the last evaluation.
+        for (long second = 411; second < 440; second++) {
+            passUntil(second);
+            long at = start.plusSeconds(second - 20).toEpochMilli();
+            cluster.store(name).fromPeer(new SampleSink.Sample(REQUESTS, at, second - 20), false);
+        }
+        passUntil(900);
+        assertThat(pages()).isEmpty();
+    }
+
+    @Test
+    void aHandOverRewindsNothingForOldSamplesThatComeInBatches() {
+        cluster.scrape(LOAD, _ -> 0, second -> Math.ceilDiv(second, 75) * 75 + 180);
+        String group = "{name: g%d, rules: [{alert: High, expr: load == 1}]}";
+        String rules = "groups: " + IntStream.range(0, 6).mapToObj(group::formatted).toList();
+        member.load("rules.yml", rules);
+        passUntil(300);
+        TestCluster.Member peer = cluster.start("b").load("rules.yml", rules);
+        passUntil(600);
+        assertThat(peer.owners()).contains("b");
+        assertThat(peer.metric("tocsin_rule_rewinds")).isZero();
     }
 
     @Test

@@ -22,7 +22,8 @@ public final class UntidySamples {
     public enum Kind {
         /// Its timestamps are always 3 to 10 minutes old, one or five at a time.
         OLD(5),
-        /// They are between 0 and 20 s old, as cAdvisor's are.
+        /// They are between 0 and 20 s old, as cAdvisor's are, and at least 12 s apart. Closer ones
+        /// would be a backlog when they arrive together.
         JITTER(15),
         /// Its clock loses six seconds in a minute.
         SLOW_CLOCK(15),
@@ -65,7 +66,6 @@ public final class UntidySamples {
     }
 
     private Consumer<Workload.Scrape> sender(RandomGenerator random, Instant start) {
-        var last = new HashMap<Labels, Instant>();
         return switch (kind) {
             case OLD -> {
                 long age = random.nextLong(180_000, 600_000);
@@ -77,14 +77,18 @@ public final class UntidySamples {
                                                 * period),
                                 scrape);
             }
-            case JITTER ->
-                    scrape ->
-                            addLate(
-                                    last.merge(
-                                            target(scrape),
-                                            scrape.at().plusMillis(random.nextLong(20_000)),
-                                            BinaryOperator.maxBy(Instant::compareTo)),
-                                    scrape);
+            case JITTER -> {
+                var previous = new HashMap<Labels, Instant>();
+                yield spaced(
+                        Duration.ofSeconds(12),
+                        scrape ->
+                                addLate(
+                                        previous.merge(
+                                                target(scrape),
+                                                scrape.at().plusMillis(random.nextLong(20_000)),
+                                                BinaryOperator.maxBy(Instant::compareTo)),
+                                        scrape));
+            }
             case SLOW_CLOCK ->
                     scrape ->
                             addLate(
@@ -93,13 +97,7 @@ public final class UntidySamples {
                                                     Duration.between(start, scrape.at())
                                                             .dividedBy(9)),
                                     scrape);
-            case SPARSE ->
-                    scrape -> {
-                        if (!scrape.at().isBefore(last.getOrDefault(target(scrape), Instant.MIN))) {
-                            last.put(target(scrape), scrape.at().plus(Duration.ofMinutes(5)));
-                            addPunctual(scrape);
-                        }
-                    };
+            case SPARSE -> spaced(Duration.ofMinutes(5), this::addPunctual);
             case NEW_PODS ->
                     scrape -> {
                         Sample load = scrape.samples().getFirst();
@@ -116,6 +114,18 @@ public final class UntidySamples {
                                         scrape.at(),
                                         List.of(new Sample(pod, load.timestampMillis(), 0))));
                     };
+        };
+    }
+
+    /// Leaves out the scrapes that follow another of their target too closely.
+    private static Consumer<Workload.Scrape> spaced(
+            Duration least, Consumer<Workload.Scrape> sender) {
+        var next = new HashMap<Labels, Instant>();
+        return scrape -> {
+            if (!scrape.at().isBefore(next.getOrDefault(target(scrape), Instant.MIN))) {
+                next.put(target(scrape), scrape.at().plus(least));
+                sender.accept(scrape);
+            }
         };
     }
 

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Random rules and samples. Series come and go, with and without stale markers, have gaps, and are
 /// pushed at regular or irregular times.
@@ -20,6 +21,11 @@ import java.util.random.RandomGenerator;
 public record Workload(String rules, List<List<Scrape>> scrapes) {
     /// How long the senders run.
     public static final Duration LENGTH = Duration.ofMinutes(30);
+
+    private static final long INTERVAL_MILLIS = 15_000;
+
+    /// Between the pushes of an irregular target.
+    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(28);
 
     private static final String RECORDING =
             """
@@ -109,7 +115,7 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
                             start.plusMillis(at),
                             target,
                             List.of((double) load, requests, errors, requests, 1.0)));
-            at += irregular ? random.nextLong(2_000, 28_000) : 15_000;
+            at += irregular ? random.nextLong(2_000, LONGEST_INTERVAL.toMillis()) : INTERVAL_MILLIS;
             at += random.nextInt(100) == 0 ? 15_000L * random.nextInt(1, 30) : 0;
         }
         if (last < length && random.nextBoolean()) {
@@ -137,6 +143,31 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
                 .flatMap(List::stream)
                 .flatMap(scrape -> scrape.samples().stream())
                 .toList();
+    }
+
+    /// Whether an alert's rule reads a series of its own site and host, if it has any.
+    boolean reads(Labels alert, Labels series) {
+        String name = "alert: " + alert.get(Labels.ALERT_NAME);
+        return rules.lines()
+                        .anyMatch(rule ->
+                                rule.contains(name)
+                                        && rule.contains(series.get(Labels.METRIC_NAME)))
+                && Stream.of("site", "host")
+                        .filter(alert::has)
+                        .allMatch(label -> alert.get(label).equals(series.get(label)));
+    }
+
+    /// Whether the earlier samples of a series show at `at` that the one of this time is missing.
+    boolean isMissed(Labels series, long timestamp, Instant at) {
+        List<Long> ages =
+                samples().stream()
+                        .filter(other -> other.labels().equals(series))
+                        .map(other -> timestamp - other.timestampMillis())
+                        .filter(age -> age > 0)
+                        .toList();
+        return ages.containsAll(List.of(INTERVAL_MILLIS, 2 * INTERVAL_MILLIS))
+                || (ages.size() > 1
+                        && Instant.ofEpochMilli(timestamp).plus(LONGEST_INTERVAL).isBefore(at));
     }
 
     @Override

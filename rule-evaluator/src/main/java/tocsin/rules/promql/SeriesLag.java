@@ -21,8 +21,7 @@ final class SeriesLag {
         }
         long interval = interval(samples);
         long age = at - samples.timestamp(last);
-        // Beyond 110% of the interval, `rate()` stops extrapolating to the end of its range.
-        if (!StaleMarker.is(samples.value(last)) && age > interval + interval / 10) {
+        if (!StaleMarker.is(samples.value(last)) && age > interval) {
             return age;
         }
         for (int i = last; i > 0 && samples.timestamp(i) > windowStart; i--) {

@@ -32,6 +32,7 @@ final class RuleQuery {
     private final Rule rule;
     private final Tick tick;
     private final RuleContext context;
+    private final LateSamples late;
     private final MemoryLease memory;
     private final long sampleMillis;
     private final Map<Labels, Long> open;
@@ -65,6 +66,7 @@ final class RuleQuery {
         this.rule = rule;
         this.tick = tick;
         this.context = context;
+        this.late = late;
         this.memory = memory;
         this.sampleMillis = group.sampleMillis(tick.slot());
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
@@ -106,7 +108,8 @@ final class RuleQuery {
                 yield new Outcome.Evaluated(
                         List.of(),
                         alerts,
-                        OverdueInputs.find(alerting, sources, open, alerts, sampleMillis),
+                        OverdueInputs.find(
+                                alerting, sources, open, alerts, sampleMillis, late::isArriving),
                         samplesRead(result));
             }
         };

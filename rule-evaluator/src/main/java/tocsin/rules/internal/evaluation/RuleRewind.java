@@ -120,15 +120,20 @@ final class RuleRewind {
         long at = group.sampleMillis(slot);
         Map<Labels, Long> resolved = fold.justResolved();
         resolved.keySet().forEach(endedOnOverdue::remove);
-        for (Labels alert : OverdueInputs.find(spec, sources, resolved, List.of(), at).alerts()) {
+        for (Labels alert : overdue(spec, resolved, at).alerts()) {
             endedOnOverdue.put(alert, resolved.getOrDefault(alert, at));
         }
         if (open.isPresent()) {
             var unsure = new HashMap<>(open.get());
             unsure.putAll(endedOnOverdue);
-            inputs = OverdueInputs.find(spec, sources, unsure, List.of(), at);
+            inputs = overdue(spec, unsure, at);
         }
         return samples;
+    }
+
+    private OverdueInputs overdue(RuleSpec spec, Map<Labels, Long> alerts, long at)
+            throws EvaluationException {
+        return OverdueInputs.find(spec, sources, alerts, List.of(), at, late::isArriving);
     }
 
     /// Makes the rule continue from the rewind, and adds what its receivers have missed. A rule

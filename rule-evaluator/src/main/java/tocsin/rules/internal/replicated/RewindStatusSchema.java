@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The replicated map `rule-rewinds`. Each member writes its own entry, and the last write wins.
+/// The replicated map `rule-rewinds`. Each member writes its own entries, and the last write wins.
 public final class RewindStatusSchema
         implements MapSchema<String, RewindStatus>, Codec<RewindStatus> {
     private static final int VERSION = 1;

@@ -40,6 +40,9 @@ final class Backlogs {
     /// When the first of the backlogs began to arrive that have become due since the last sweep.
     private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
 
+    /// Late samples that arrived before this time have been reported, unless they are no backlog's.
+    private volatile long sweptAt = Long.MIN_VALUE;
+
     /// The timestamps of late samples.
     record Range(long oldest, long newest) {
         Range with(Range other) {
@@ -50,7 +53,6 @@ final class Backlogs {
     /// Guarded by its own lock.
     private final class Run {
         private final ReentrantLock lock = new ReentrantLock();
-        private final long firstArrival;
         private long lastArrival;
         private long oldest = Long.MAX_VALUE;
         private long newest = Long.MIN_VALUE;
@@ -59,8 +61,13 @@ final class Backlogs {
         private boolean backlog;
         private @Nullable Range unreported;
 
+        /// When the first of them arrived.
+        private long unreportedSince;
+
+        /// When the last sample arrived that was too old for jitter.
+        private volatile long lastOld = Long.MIN_VALUE;
+
         Run(long now) {
-            firstArrival = now;
             lastArrival = now;
         }
 
@@ -112,7 +119,11 @@ final class Backlogs {
             peakAge = Math.max(peakAge, now - timestamp);
             if (late) {
                 var range = new Range(timestamp, timestamp);
+                unreportedSince = unreported == null ? now : unreportedSince;
                 unreported = unreported == null ? range : unreported.with(range);
+                if (now - timestamp > timing.currentAge().toMillis()) {
+                    lastOld = now;
+                }
             }
             if (!backlog
                     && count > 1
@@ -122,7 +133,7 @@ final class Backlogs {
                 onFound.run();
             }
             if (backlog && unreported != null && isCurrent(interval())) {
-                dueSince.accumulateAndGet(firstArrival, Math::min);
+                dueSince.accumulateAndGet(unreportedSince, Math::min);
                 report(series);
             }
         }
@@ -182,11 +193,20 @@ final class Backlogs {
         }
     }
 
+    /// Whether old samples of a series have just arrived that no rewind has been asked to cover.
+    /// Its timestamps may then show no gap, although the fold has not seen them.
+    boolean isArriving(Labels series, long now) {
+        Run run = runs.get(series);
+        return run != null
+                && run.lastOld >= Math.max(sweptAt, now - timing.currentAge().toMillis());
+    }
+
     /// Reports the late series that arrived with the backlogs which have become due. They are too
     /// short to be backlogs themselves, or have ended inside them.
-    void sweep() {
+    void sweep(long now) {
         long since = dueSince.getAndSet(Long.MAX_VALUE);
         if (since < Long.MAX_VALUE) {
+            sweptAt = now;
             report(since - timing.currentAge().toMillis(), _ -> true);
         }
     }
@@ -201,7 +221,7 @@ final class Backlogs {
         BiConsumer<Run, Labels> report =
                 (run, series) ->
                         run.update(() -> {
-                            if (run.firstArrival >= arrivedSince && selected.test(run)) {
+                            if (run.unreportedSince >= arrivedSince && selected.test(run)) {
                                 run.report(series);
                             }
                         });
@@ -225,7 +245,7 @@ final class Backlogs {
                         run.locked(() -> {
                             if (run.backlog
                                     && run.unreported != null
-                                    && run.firstArrival > recent) {
+                                    && run.unreportedSince > recent) {
                                 oldestArriving.accumulateAndGet(run.unreported.oldest(), Math::min);
                             }
                             return run.lastArrival < recent;

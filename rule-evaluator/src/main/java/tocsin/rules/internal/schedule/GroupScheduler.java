@@ -262,7 +262,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             due.addAll(missed);
             catchingUp = true;
         }
-        rewinder.acquired(group);
+        rewinder.acquired(group, handedOver);
     }
 
     /// Writes no stale markers, because the new owner continues the series.

@@ -3,16 +3,17 @@ package tocsin.rules.internal.schedule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.loop.EventLoop;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.schedule.Backlogs.Range;
+import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,13 +35,21 @@ final class RewindQueue {
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
 
     /// Marks of alerting rules that another member owns, in case it fails before it has acted on
-    /// the same samples. They are kept for one to two calls of [#age].
-    private Map<String, Instant> standby = new HashMap<>();
+    /// the same samples.
+    private final RecentMarks standby;
 
-    private Map<String, Instant> olderStandby = new HashMap<>();
+    /// Those for samples that an owner which hands a group over may have got too late.
+    private final RecentMarks newStandby;
 
     /// @param groups a live view of the running groups
-    RewindQueue(Map<String, GroupScheduler> groups, Consumer<Optional<Scope>> onMarked) {
+    RewindQueue(
+            Map<String, GroupScheduler> groups,
+            EventLoop loop,
+            RuleTiming.Ownership timing,
+            Consumer<Optional<Scope>> onMarked) {
+        this.standby = new RecentMarks(loop, timing.balancePeriod());
+        // What a member copies before it becomes a candidate must be forgotten by the hand-over.
+        this.newStandby = new RecentMarks(loop, timing.handOverDelay().dividedBy(2));
         this.groups = groups;
         this.onMarked = onMarked;
     }
@@ -152,7 +161,8 @@ final class RewindQueue {
             RuleIndex.Entry entry = open.remove();
             String key = entry.rule().key();
             if (!scheduler(entry).evaluates(entry.rule())) {
-                standby.merge(key, from, RewindQueue::earlier);
+                standby.add(key, from);
+                newStandby.add(key, from);
             } else if (from.isBefore(waiting(lane).getOrDefault(key, Instant.MAX))) {
                 lanes.computeIfAbsent(lane, _ -> new LinkedHashMap<>()).put(key, from);
                 SeriesName output = entry.rule().output();
@@ -174,34 +184,24 @@ final class RewindQueue {
     /// Marks the alerting rules of a group that this member has taken over.
     ///
     /// @param unfinished from where other members were rewinding
-    void acquired(RuleGroup group, Instant unfinished) {
+    /// @param handedOver whether the previous owner has not failed
+    void acquired(RuleGroup group, Instant unfinished, boolean handedOver) {
         for (Rule rule : group.alertingRules()) {
             Instant from =
-                    Collections.min(
-                            List.of(
-                                    unfinished,
-                                    standby.getOrDefault(rule.key(), Instant.MAX),
-                                    olderStandby.getOrDefault(rule.key(), Instant.MAX)));
+                    earlier(unfinished, (handedOver ? newStandby : standby).oldest(rule.key()));
             if (from.isBefore(Instant.MAX)) {
                 mark(rule.key(), from);
             }
         }
     }
 
-    void age() {
-        olderStandby = standby;
-        standby = new HashMap<>();
-    }
-
     boolean contains(String ruleKey) {
         return lanes.values().stream().anyMatch(waiting -> waiting.containsKey(ruleKey));
     }
 
-    /// The oldest marked time, or [Instant#MAX].
-    Instant oldest() {
-        return lanes.values().stream()
-                .flatMap(waiting -> waiting.values().stream())
-                .reduce(Instant.MAX, RewindQueue::earlier);
+    /// The first times of the marked rules of each lane, by rule key.
+    Stream<Map<String, Instant>> marks() {
+        return lanes.values().stream();
     }
 
     /// The groups that have marked rules in a lane.

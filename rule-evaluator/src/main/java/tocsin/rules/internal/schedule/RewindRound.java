@@ -52,7 +52,6 @@ final class RewindRound {
         private final List<String> rules;
         private final boolean owner;
         private final long term;
-        private final Instant first;
         private Instant next;
 
         Cursor(GroupScheduler scheduler, GroupRewind rewind, List<String> rules, Instant first) {
@@ -61,7 +60,6 @@ final class RewindRound {
             this.rules = rules;
             this.owner = scheduler.ownership().isOwner();
             this.term = scheduler.ownership().term();
-            this.first = first;
             this.next = first;
         }
 
@@ -153,12 +151,9 @@ final class RewindRound {
         return rules.containsKey(ruleKey);
     }
 
-    /// The oldest time that an unfinished rule started from, or [Instant#MAX].
-    Instant oldest() {
-        return cursors.stream()
-                .map(cursor -> cursor.first)
-                .min(Comparator.naturalOrder())
-                .orElse(Instant.MAX);
+    /// The times that the unfinished rules started from, by rule key.
+    Map<String, Instant> marks() {
+        return Map.copyOf(rules);
     }
 
     /// Takes the next step, or finishes the groups that have none left.

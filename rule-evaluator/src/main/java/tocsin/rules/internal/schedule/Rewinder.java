@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
@@ -22,10 +23,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,6 +48,10 @@ import java.util.stream.Stream;
 /// Repeating a rewind changes nothing, so a restart or a new owner repeats any that may not have
 /// finished. The teams' rewinds take turns, one step at a time. Confined to the rules loop.
 final class Rewinder implements LateSamples {
+    /// A member's status names the unfinished rewinds of alerting rules, which a new owner repeats.
+    /// Its status with this suffix has all that its own next process must repeat.
+    private static final String OWN = "/own";
+
     private final RuleContext context;
     private final EventLoop loop;
     private final RuleTiming.Rewinding timing;
@@ -66,8 +74,8 @@ final class Rewinder implements LateSamples {
     /// On the monotonic clock: until when evaluations pause after a restart.
     private long resumesAt;
 
-    /// The oldest time that a rewind has started from since the status was last renewed.
-    private Instant recentlyRewound = Instant.MAX;
+    /// The marks of the rewinds that have started since the status was last renewed.
+    private final Map<String, Instant> recentlyRewound = new HashMap<>();
 
     /// The rewinds of one team.
     private final class Lane {
@@ -113,7 +121,10 @@ final class Rewinder implements LateSamples {
                             () -> ended(Duration.ofNanos(loop.monotonicNanos() - start)));
             if (planned.plan(Rewinder.this, Rewinder.this::isRunning)) {
                 round = Optional.of(planned);
-                recentlyRewound = Collections.min(List.of(recentlyRewound, planned.oldest()));
+                planned.marks()
+                        .forEach((rule, first) ->
+                                recentlyRewound.merge(
+                                        rule, first, BinaryOperator.minBy(Instant::compareTo)));
                 planned.advance();
             }
         }
@@ -142,7 +153,11 @@ final class Rewinder implements LateSamples {
         this.settle = new Settle(loop, context.timing().settling(), maxSettle);
         this.arrivals = new Arrivals(loop, settle, timing, maxSettle, this::checkSoon);
         this.queue =
-                new RewindQueue(groups, team -> lanes.computeIfAbsent(team, Lane::new).marked());
+                new RewindQueue(
+                        groups,
+                        loop,
+                        context.timing().ownership(),
+                        team -> lanes.computeIfAbsent(team, Lane::new).marked());
         this.isolation = new Isolation(context, cluster, arrivals, this::markAll);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.resumesAt = loop.monotonicNanos();
@@ -158,19 +173,25 @@ final class Rewinder implements LateSamples {
             started = true;
             statuses.forEach((_, status) -> settle.assume(status.settle()));
             statuses.get(context.self()).ifPresent(this::continueFrom);
+            statuses.get(context.self() + OWN).ifPresent(this::continueFrom);
         }
     }
 
     /// After a restart, groups wait one settle time for what the senders have queued. They are
     /// rewound for the time that the previous process left unfinished, and for the samples that
-    /// arrived before the rules were loaded.
+    /// arrived before the rules were loaded. Either is part of a backlog, whose first samples that
+    /// process may have received without recognizing it.
     private void continueFrom(RewindStatus status) {
         resumesAt = loop.monotonicNanos() + settle.get().toNanos();
         Instant unseen = status.updatedAt().minus(context.settings().operation().maxSettle());
-        Instant from = status.pending().filter(unseen::isAfter).orElse(unseen);
         for (RuleIndex.Entry entry : queue.index().all()) {
             Instant unwatched = Instant.ofEpochMilli(entry.expression().oldestUnwatched());
-            queue.mark(entry.rule().key(), Collections.min(List.of(from, unwatched)));
+            Instant known = status.pending().filter(unwatched::isAfter).orElse(unwatched);
+            queue.mark(
+                    entry.rule().key(),
+                    known.isBefore(unseen)
+                            ? known.minus(timing.currentAge().multipliedBy(2))
+                            : unseen);
         }
     }
 
@@ -204,14 +225,14 @@ final class Rewinder implements LateSamples {
         queue.recorded(group, slot);
     }
 
-    void acquired(RuleGroup group) {
+    void acquired(RuleGroup group, boolean handedOver) {
         var unfinished = new ArrayList<>(List.of(Instant.MAX));
         Instant reach = loop.now().minus(timing.reach());
-        statuses.forEach((_, status) ->
+        statuses.forEach((key, status) ->
                 status.pending()
-                        .filter(_ -> status.updatedAt().isAfter(reach))
+                        .filter(_ -> !key.endsWith(OWN) && status.updatedAt().isAfter(reach))
                         .ifPresent(unfinished::add));
-        queue.acquired(group, Collections.min(unfinished));
+        queue.acquired(group, Collections.min(unfinished), handedOver);
     }
 
     @Override
@@ -223,6 +244,11 @@ final class Rewinder implements LateSamples {
     public boolean awaitsRewind(Rule rule) {
         noticeLateSamples();
         return queue.contains(rule.key()) || isRunning(rule.key());
+    }
+
+    @Override
+    public boolean isArriving(Labels series) {
+        return arrivals.backlogs().isArriving(series, loop.now().toEpochMilli());
     }
 
     private boolean isRunning(String ruleKey) {
@@ -283,20 +309,16 @@ final class Rewinder implements LateSamples {
             return;
         }
         noticeLateSamples();
-        Instant pending = oldestPending();
-        if (pending.isBefore(
-                statuses.get(context.self()).flatMap(RewindStatus::pending).orElse(Instant.MAX))) {
-            publish(pending);
-        }
+        publish(/* mayAdvance= */ false);
+        lanes.values()
+                .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
         List<Lane> due = lanes.values().stream().filter(Lane::isDue).toList();
         if (lanes.isEmpty() || !due.isEmpty()) {
-            arrivals.backlogs().sweep();
+            arrivals.backlogs().sweep(loop.now().toEpochMilli());
             noticeLateSamples();
             due.forEach(Lane::start);
         }
-        lanes.values()
-                .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
-        Instant oldest = oldestMarked();
+        Instant oldest = oldest(unfinished(), _ -> true);
         metrics.lag(
                 oldest.isBefore(loop.now()) ? Duration.between(oldest, loop.now()) : Duration.ZERO);
         if (!lanes.isEmpty()) {
@@ -329,44 +351,65 @@ final class Rewinder implements LateSamples {
                 });
     }
 
-    private Instant oldestMarked() {
-        return Stream.concat(rounds().map(RewindRound::oldest), Stream.of(queue.oldest()))
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+    private Stream<Map<String, Instant>> unfinished() {
+        return Stream.concat(rounds().map(RewindRound::marks), queue.marks());
     }
 
-    /// With the backlogs that are still arriving, of which a new process would see only the rest.
-    private Instant oldestPending() {
-        long arriving = arrivals.backlogs().oldestArriving();
-        return Collections.min(
-                List.of(
-                        oldestMarked(),
-                        arriving == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(arriving)));
+    private Instant oldest(Stream<Map<String, Instant>> marks, Predicate<Rule> selected) {
+        return marks.flatMap(each -> each.entrySet().stream())
+                .filter(mark ->
+                        queue.index()
+                                .get(mark.getKey())
+                                .filter(entry -> selected.test(entry.rule()))
+                                .isPresent())
+                .map(Map.Entry::getValue)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
     }
 
     /// Renews this member's status. A finished rewind stays in it until the next call, because its
     /// groups may have been handed over just before.
     void renew() {
-        queue.age();
         arrivals.backlogs().forgetOld(loop.now().toEpochMilli());
         isolation.alert(
                 queue.index().all().stream()
                         .anyMatch(entry ->
                                 entry.rule().alertsOnPushedSamples() && !entry.group().isShadow()));
         if (!queue.index().all().isEmpty()) {
-            publish(Collections.min(List.of(oldestPending(), recentlyRewound)));
+            publish(/* mayAdvance= */ true);
         }
-        recentlyRewound = Instant.MAX;
+        recentlyRewound.clear();
     }
 
-    private void publish(Instant pending) {
-        MapWrites.put(
-                statuses,
-                context.self(),
-                new RewindStatus(
-                        Optional.of(pending).filter(Instant.MAX::isAfter),
-                        settle.get(),
-                        loop.now()));
+    /// A new process would see only the rest of a backlog that is still arriving.
+    private void publish(boolean mayAdvance) {
+        List<Map<String, Instant>> marks =
+                Stream.concat(unfinished(), Stream.of(recentlyRewound)).toList();
+        long arriving = arrivals.backlogs().oldestArriving();
+        publish(context.self(), oldest(marks.stream(), Rule::isAlerting), mayAdvance);
+        publish(
+                context.self() + OWN,
+                Collections.min(
+                        List.of(
+                                oldest(marks.stream(), _ -> true),
+                                arriving == Long.MAX_VALUE
+                                        ? Instant.MAX
+                                        : Instant.ofEpochMilli(arriving))),
+                mayAdvance);
+    }
+
+    private void publish(String key, Instant pending, boolean mayAdvance) {
+        if (mayAdvance
+                || pending.isBefore(
+                        statuses.get(key).flatMap(RewindStatus::pending).orElse(Instant.MAX))) {
+            MapWrites.put(
+                    statuses,
+                    key,
+                    new RewindStatus(
+                            Optional.of(pending).filter(Instant.MAX::isAfter),
+                            settle.get(),
+                            loop.now()));
+        }
     }
 
     /// Leaves the unfinished rewinds to the next owner or process.

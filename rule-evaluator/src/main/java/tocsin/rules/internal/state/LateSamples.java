@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.labels.Labels;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleIndex;
 
@@ -19,6 +20,11 @@ public interface LateSamples {
 
     /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
     default boolean awaitsRewind(Rule rule) {
+        return false;
+    }
+
+    /// Whether a backlog of a series may be arriving. Any thread may call it.
+    default boolean isArriving(Labels series) {
         return false;
     }
 

@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/// Which of the alerts that have left a rule's result depend on series that are overdue.
+/// Which of the alerts that have left a rule's result depend on series that are overdue, or whose
+/// backlog is just arriving.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -35,7 +37,8 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
             List<RuleIndex.Source> sources,
             Map<Labels, Long> open,
             List<AlertResult> results,
-            long at)
+            long at,
+            Predicate<Labels> isArriving)
             throws EvaluationException {
         var absent = new HashMap<>(open);
         results.forEach(result -> absent.remove(result.labels()));
@@ -46,13 +49,15 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         ignored.add(Labels.ALERT_NAME);
         long since = absent.values().stream().reduce(at, Math::min);
         var alerts = new HashSet<Labels>();
+        Predicate<InputSeries> isOverdue =
+                input -> input.lag() > 0 || isArriving.test(input.labels());
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
                     source.expression().inputs(source.read(), since - source.delay(), at);
-            List<InputSeries> overdue = inputs.stream().filter(input -> input.lag() > 0).toList();
-            var index = new Index(inputs);
+            List<InputSeries> overdue = inputs.stream().filter(isOverdue).toList();
+            var index = new Index(inputs, isOverdue);
             List<Labels> waiting =
                     absent.keySet().stream()
                             .filter(alert ->
@@ -73,12 +78,14 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
     /// The series of one selector.
     private static final class Index {
         private final List<InputSeries> inputs;
+        private final Predicate<InputSeries> isOverdue;
 
         /// By an alert's label names, then by those that a series shares, then by their values.
         private final Map<Set<String>, Map<Set<String>, Map<Labels, Boolean>>> overdue =
                 new HashMap<>();
 
-        Index(List<InputSeries> inputs) {
+        Index(List<InputSeries> inputs, Predicate<InputSeries> isOverdue) {
+            this.isOverdue = isOverdue;
             this.inputs = inputs;
         }
 
@@ -99,7 +106,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
             for (InputSeries input : inputs) {
                 Labels shared = input.labels().retain(names);
                 index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
-                        .merge(shared, input.lag() > 0, Boolean::logicalOr);
+                        .merge(shared, isOverdue.test(input), Boolean::logicalOr);
             }
             return index;
         }

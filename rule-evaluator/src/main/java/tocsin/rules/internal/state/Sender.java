@@ -140,17 +140,15 @@ final class Sender {
             }
             Optional<Span> unsure =
                     fold.ended().stream()
-                            .reduce((_, last) -> last)
-                            .filter(last ->
-                                    firedAt.isEmpty()
-                                            && input == Input.OVERDUE
-                                            && isUnknown(last)
-                                            && hold(last.end(), Optional.empty()).isPresent());
-            sendMissed(Kind.MISSED, unsure);
-            // Its end may be due to missing samples, so it is opened for the next comparison to
-            // hold.
-            unsure.ifPresent(last -> add(Kind.OPEN, last.start(), new Open()));
-            firedAt.filter(_ -> !isQuiet()).ifPresent(this::open);
+                            .filter(incident ->
+                                    input == Input.OVERDUE
+                                            && isUnknown(incident)
+                                            && hold(incident.end(), Optional.empty()).isPresent())
+                            .findFirst();
+            sendMissed(Kind.MISSED, unsure.map(Span::start).orElse(Instant.MAX));
+            unsure.ifPresentOrElse(
+                    incident -> openAndHold(incident, firedAt.isPresent()),
+                    () -> firedAt.filter(_ -> !isQuiet()).ifPresent(this::open));
         } else if (firedAt.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
             if (!isQuiet()) {
@@ -164,6 +162,17 @@ final class Sender {
 
     private void open(Instant firedAt) {
         add(Kind.OPEN, afterClosed(firedAt), new Open());
+    }
+
+    /// An incident that may have ended for lack of samples is treated as if it had been seen in
+    /// time: it is sent as firing, and stays one incident with those that follow. The next
+    /// comparison gives the hold its length, and sends it.
+    private void openAndHold(Span first, boolean fires) {
+        open(first.start());
+        if (!fires) {
+            Instant end = fold.ended().getLast().end();
+            change(Kind.NOTHING, messages.getLast().entry(), new Held(end, end));
+        }
     }
 
     /// An incident whose resolution was sent stays closed, so the rest of it is a new one.
@@ -253,13 +262,13 @@ final class Sender {
     }
 
     private void sendMissed(Kind kind) {
-        sendMissed(kind, Optional.empty());
+        sendMissed(kind, Instant.MAX);
     }
 
-    private void sendMissed(Kind kind, Optional<Span> except) {
+    private void sendMissed(Kind kind, Instant before) {
         if (input != Input.SUPERSEDED) {
             for (Span incident : fold.ended()) {
-                if (isUnknown(incident) && !except.equals(Optional.of(incident))) {
+                if (isUnknown(incident) && incident.start().isBefore(before)) {
                     add(kind, incident.start(), new Closed(incident.end(), false));
                 }
             }

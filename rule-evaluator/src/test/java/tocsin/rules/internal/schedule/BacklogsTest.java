@@ -38,7 +38,7 @@ class BacklogsTest {
         for (long at = interval; at < 4 * HOUR; at += interval) {
             arrive(at, Math.ceilDiv(at, (long) interval * batch) * interval * batch + age);
         }
-        backlogs.sweep();
+        backlogs.sweep(Long.MAX_VALUE);
         assertThat(due).isEmpty();
     }
 
@@ -48,7 +48,7 @@ class BacklogsTest {
         for (long scrape = 30; scrape < 24 * HOUR; scrape += 15) {
             arrive(scrape - random.nextInt(21), scrape + random.nextInt(6));
         }
-        backlogs.sweep();
+        backlogs.sweep(Long.MAX_VALUE);
         assertThat(due).isEmpty();
     }
 

@@ -37,7 +37,9 @@ class SenderTest {
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | held   | COMPLETE   | MISSED 10 Closed
                     none    | 15-80 | closed | COMPLETE   | RESOLVED 10 Closed
-                    none    | 60-80 |        | OVERDUE    | OPEN 60 Open
+                    none    | 60-80 |        | OVERDUE    | OPEN 60 Open, NOTHING 60 Held
+                    firing  | 60-80 |        | OVERDUE    | OPEN 60 Open
+                    firing  | 30-40 |        | OVERDUE    | MISSED 30 Closed, OPEN 90 Open
                     """)
     void sendsTheDifference(
             String fold, String ended, String ledger, Sender.Input input, String messages) {

@@ -1,0 +1,48 @@
+package tocsin.rules.internal.schedule;
+
+import tocsin.loop.EventLoop;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+
+/// Remembers the marks of rules for one to two periods. Confined to the rules loop.
+final class RecentMarks {
+    private final EventLoop loop;
+    private final long periodNanos;
+    private long period;
+    private Map<String, Instant> current = new HashMap<>();
+    private Map<String, Instant> previous = Map.of();
+
+    RecentMarks(EventLoop loop, Duration period) {
+        this.loop = loop;
+        this.periodNanos = period.toNanos();
+    }
+
+    void add(String ruleKey, Instant from) {
+        age();
+        current.merge(ruleKey, from, BinaryOperator.minBy(Instant::compareTo));
+    }
+
+    /// The oldest time that a rule was marked from, or [Instant#MAX].
+    Instant oldest(String ruleKey) {
+        age();
+        return Collections.min(
+                List.of(
+                        current.getOrDefault(ruleKey, Instant.MAX),
+                        previous.getOrDefault(ruleKey, Instant.MAX)));
+    }
+
+    private void age() {
+        long now = Math.floorDiv(loop.monotonicNanos(), periodNanos);
+        if (now != period) {
+            previous = now == period + 1 ? current : Map.of();
+            current = new HashMap<>();
+            period = now;
+        }
+    }
+}
