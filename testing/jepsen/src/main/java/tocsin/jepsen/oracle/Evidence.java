@@ -15,6 +15,7 @@ import java.util.SortedMap;
 /// @param notifications the cluster's, in order of arrival
 /// @param settle the highest `settle` of any member, at each reading
 /// @param timers each `activeAt` that a member reported for an alert that is always pending
+/// @param rewinds how many the members have run, if none has restarted
 /// @param expected the oracle's series
 /// @param stored the series of each member
 /// @param errors the reasons why the oracle's results cannot be relied on
@@ -26,6 +27,7 @@ record Evidence(
         List<Disturbance> disturbances,
         NavigableMap<Instant, Duration> settle,
         Map<Alert, List<String>> timers,
+        long rewinds,
         Series expected,
         SortedMap<String, Series> stored,
         List<String> errors) {

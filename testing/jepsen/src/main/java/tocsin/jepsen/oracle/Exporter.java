@@ -66,6 +66,9 @@ final class Exporter implements AutoCloseable {
         text.append(line("errors_total", job, COUNTER_START + failed));
         text.append("service_info{instance=\"%s\",team=\"shop\"} 1\n".formatted(job));
         text.append(line("flapping", job, during(step, 0, 4, 8) ? 1 : 0));
+        // After each incident, the condition returns several times for less than its `for`.
+        boolean blips = during(step, 1, 5, PERIOD) || during(step, 9, 1, 4);
+        text.append(line("blipping", job, blips ? 1 : 0));
         if (!during(step, 10, 6, PERIOD)) {
             text.append(line("heartbeat", job, 1));
         }

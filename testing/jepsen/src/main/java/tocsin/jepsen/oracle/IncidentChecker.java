@@ -46,12 +46,20 @@ final class IncidentChecker {
         long overtaken;
         long inhibited;
         long withdrawn;
+        long onOldValue;
         long repeated;
     }
 
-    IncidentChecker(Evidence evidence, Disturbances disturbances, Alert alert, Tally tally) {
+    IncidentChecker(Evidence evidence, Alert alert, Tally tally) {
         this.evidence = evidence;
-        this.disturbances = disturbances;
+        // One site's lag excuses nothing at the other.
+        boolean punctual = alert.instance().startsWith(Scraper.PUNCTUAL_SITE);
+        this.disturbances =
+                new Disturbances(
+                        evidence.disturbances().stream()
+                                .filter(each -> !punctual || each.fault() != SampleFault.SITE_LAG)
+                                .toList(),
+                        evidence.timing());
         this.tally = tally;
         this.alert = alert;
         incidents = incidentsOf(alert);
@@ -140,6 +148,12 @@ final class IncidentChecker {
 
     private void checkPage(Notification page) {
         Optional<Incident> own = incidentOf(page);
+        if (own.isEmpty() && isOnARepeatedSpike(page)) {
+            tally.onOldValue++;
+            Instant end = page.at().plus(evidence.timing().steps(UntidySender.SPIKE));
+            checkResolvedAfter(page, disturbances.extend(page.at(), end));
+            return;
+        }
         if (own.isEmpty() && !isProvisional(page)) {
             find("false", page);
             return;
@@ -185,16 +199,28 @@ final class IncidentChecker {
             find("resolved early", resolved.get() + " for " + incident);
         } else if (incident.end().isPresent()) {
             Instant end = incident.end().get();
-            Instant held = holdEnd(end);
-            Instant due =
-                    held.plus(settleAt(held))
-                            .plus(Timing.GROUP_INTERVAL)
-                            .plus(evidence.timing().slack());
-            checkResolvedBy(page, disturbances.extend(end, due));
+            checkResolvedAfter(page, end);
             resolved.filter(each -> disturbances.isCalm(end, each.at()))
                     .ifPresent(each ->
                             tally.calmResolutionDelays.add(Duration.between(end, each.at())));
         }
+    }
+
+    private void checkResolvedAfter(Notification page, Instant end) {
+        Instant held = holdEnd(end);
+        Instant due =
+                held.plus(settleAt(held))
+                        .plus(Timing.GROUP_INTERVAL)
+                        .plus(evidence.timing().slack());
+        checkResolvedBy(page, disturbances.extend(end, due));
+    }
+
+    /// Evaluations that follow a lag read the last of an exporter's old timestamps for longer than
+    /// it was current.
+    private boolean isOnARepeatedSpike(Notification page) {
+        Instant pending = page.startsAt().minus(evidence.timing().steps(2 * UntidySender.SPIKE));
+        return alert.name().equals(OracleRules.OLD_SPIKE)
+                && (disturbances.lackedSamples(pending) || disturbances.lackedSamples(page.at()));
     }
 
     private void checkResolvedBy(Notification page, Instant deadline) {
@@ -283,6 +309,9 @@ final class IncidentChecker {
     }
 
     private boolean isProvisional(Notification page) {
+        if (alert.name().equals(OracleRules.CUT_OFF)) {
+            return disturbances.wasPartitioned(page.startsAt());
+        }
         return disturbances.lackedSamples(page.startsAt())
                 && (OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
                         || isOnAnOldValue(page));

@@ -42,14 +42,17 @@ final class LoadBalancer implements AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private volatile Set<Member> excluded = Set.of();
+    private volatile Set<String> stalled = Set.of();
     private volatile boolean closed;
 
+    /// @param visibleFrom the oracle sees no sample before this time, nor before its timestamp
     record Request(
             String sender,
             String path,
             Map<String, String> headers,
             byte[] body,
-            List<Sample> samples) {}
+            List<Sample> samples,
+            long visibleFrom) {}
 
     /// A request with samples, and the member's response.
     record Write(
@@ -79,6 +82,11 @@ final class LoadBalancer implements AutoCloseable {
         excluded = value;
     }
 
+    /// Holds up the requests of these senders.
+    void stall(Set<String> senders) {
+        stalled = senders;
+    }
+
     List<Write> writes() {
         return List.copyOf(writes);
     }
@@ -103,7 +111,8 @@ final class LoadBalancer implements AutoCloseable {
                             "/api/v1/write",
                             headers,
                             samples.equals(sent) ? body : RemoteWrite.encode(samples),
-                            samples);
+                            samples,
+                            0);
             exchange.sendResponseHeaders(deliver(request), -1);
         }
     }
@@ -114,10 +123,13 @@ final class LoadBalancer implements AutoCloseable {
 
     /// Tries the members in turn until one accepts or refuses the request. Returns its status.
     int deliver(Request request) {
-        reference.add(request.samples());
+        reference.add(request.samples(), request.visibleFrom());
         while (!closed) {
             Member member = members.get(next.getAndIncrement() % members.size());
-            int status = excluded.contains(member) ? UNAVAILABLE : send(request, member);
+            int status =
+                    excluded.contains(member) || stalled.contains(request.sender())
+                            ? UNAVAILABLE
+                            : send(request, member);
             if (status < 500 && status != 429) {
                 return status;
             }

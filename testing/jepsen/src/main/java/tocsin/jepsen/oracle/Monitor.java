@@ -17,14 +17,20 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// Reads what members show only while they run: `settle` and the `for` timers.
+/// Reads what members show only while they run: `settle`, the `for` timers and their rewinds.
 final class Monitor implements AutoCloseable {
     private static final String SETTLE = "tocsin_rule_settle_seconds";
+    private static final String REWINDS = "tocsin_rule_rewinds_total";
     private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+    /// Members that have just found each other rewind, as after any change of membership.
+    private static final Duration JOINING = Duration.ofMinutes(1);
 
     private final List<Member> members;
     private final NavigableMap<Instant, Duration> settle = new ConcurrentSkipListMap<>();
     private final Map<Alert, List<String>> timers = new HashMap<>();
+    private final Instant joined = Instant.now().plus(JOINING);
+    private volatile long rewindsWhenJoined;
     private volatile boolean closed;
 
     Monitor(List<Member> members) {
@@ -35,21 +41,24 @@ final class Monitor implements AutoCloseable {
     private void poll() {
         while (!closed) {
             members.stream()
-                    .flatMap(member -> readSettle(member).stream())
+                    .flatMap(member -> read(member, SETTLE).stream())
+                    .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
                     .max(Duration::compareTo)
                     .ifPresent(highest -> settle.put(Instant.now(), highest));
+            if (Instant.now().isBefore(joined)) {
+                rewindsWhenJoined = allRewinds();
+            }
             Waiting.pause(INTERVAL);
         }
     }
 
-    private static List<Duration> readSettle(Member member) {
+    private static List<Double> read(Member member, String metric) {
         try {
             return Http.get(member.uri("/metrics"))
                     .body()
                     .lines()
-                    .filter(line -> line.startsWith(SETTLE))
+                    .filter(line -> line.startsWith(metric))
                     .map(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                    .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
                     .toList();
         } catch (UncheckedIOException e) {
             // The member is down, and so evaluates nothing.
@@ -69,6 +78,18 @@ final class Monitor implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /// The rewinds since the members joined, if none has restarted.
+    long rewinds() {
+        return allRewinds() - rewindsWhenJoined;
+    }
+
+    private long allRewinds() {
+        return members.stream()
+                .flatMap(member -> read(member, REWINDS).stream())
+                .mapToLong(Double::longValue)
+                .sum();
     }
 
     NavigableMap<Instant, Duration> settle() {

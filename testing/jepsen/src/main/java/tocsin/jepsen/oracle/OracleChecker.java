@@ -32,13 +32,11 @@ final class OracleChecker {
 
     static Verdict check(Evidence evidence) {
         var tally = new IncidentChecker.Tally();
-        var disturbances = new Disturbances(evidence.disturbances(), evidence.timing());
         Stream.concat(
                         evidence.incidents().stream().map(Incident::alert),
                         evidence.notifications().stream().map(Notification::alert))
                 .distinct()
-                .forEach(
-                        alert -> new IncidentChecker(evidence, disturbances, alert, tally).check());
+                .forEach(alert -> new IncidentChecker(evidence, alert, tally).check());
         var findings = new ArrayList<>(evidence.errors());
         findings.addAll(tally.findings);
         evidence.timers()
@@ -51,6 +49,9 @@ final class OracleChecker {
                 .max(Duration::compareTo)
                 .filter(settle -> settle.compareTo(Timing.MAX_SETTLE) > 0)
                 .ifPresent(settle -> findings.add("settle above its limit: " + settle));
+        if (evidence.disturbances().isEmpty() && evidence.rewinds() > 0) {
+            findings.add("rewinds without a fault: " + evidence.rewinds());
+        }
         evidence.stored()
                 .forEach(
                         (member, series) -> compare(evidence.expected(), member, series, findings));
@@ -109,6 +110,7 @@ final class OracleChecker {
         measures.put("overtaken by a later incident", tally.overtaken);
         measures.put("inhibited", tally.inhibited);
         measures.put("fired on missing samples", tally.withdrawn);
+        measures.put("fired on an old value", tally.onOldValue);
         measures.put("repeated by a crash or partition", tally.repeated);
         measures.put(
                 "values compared on each member",

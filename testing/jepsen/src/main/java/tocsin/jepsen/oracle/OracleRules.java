@@ -19,11 +19,21 @@ final class OracleRules {
     /// Pending from the start of a run to its end.
     static final String PENDING = "Pending";
 
+    /// On spikes of an exporter with old timestamps, which are shorter than its `for`.
+    static final String OLD_SPIKE = "CloudSpike";
+
+    /// On the age of that exporter's samples.
+    static final String OLD_AGE = "CloudBehind";
+
+    /// The built-in alert of a member that reaches neither its peers nor a sender.
+    static final String CUT_OFF = "TocsinMemberCutOff";
+
     /// The alerts that plain PromQL makes true when samples are missing.
     static final Set<String> TRUE_WITHOUT_SAMPLES =
             Set.of(
                     "HostSilent",
                     "BatchAbsent",
+                    "Blipping",
                     "FewJobs",
                     "NoHeartbeat",
                     "PairAbsent",
@@ -54,6 +64,8 @@ final class OracleRules {
                     - {alert: HostDown, expr: 'host_down == 1', for: <1>}
                     - {alert: QueueLong, expr: 'queue_length > 100', for: <1>}
                     - {alert: Flapping, expr: 'flapping == 1', for: <1>}
+                    - {alert: Blipping, expr: 'blipping == 1', for: <3>}
+                    - {alert: BackupFailed, expr: 'backup_failed == 1'}
                     """,
                     """
                     - {record: 'shop:requests:rate', expr: 'sum(rate(shop_requests_total[<4>]))'}
@@ -61,6 +73,11 @@ final class OracleRules {
                     - {record: 'api:errors:ratio', expr: 'sum(rate(api_errors_total[<4>])) / sum(rate(api_requests_total[<4>]))'}
                     - {alert: CanaryErrors, expr: 'api:errors:ratio > 0.05', for: <12>}
                     - {record: 'job:cpu:rate', expr: 'sum by (job) (rate(container_cpu_total[<8>]))'}
+                    - {alert: CloudSpike, expr: 'cloud_errors > 100', for: <8>}
+                    - {alert: CloudBehind, expr: 'time() - timestamp(cloud_errors) > SILENCE and on () started == 1'}
+                    - {alert: OnOldSamples, expr: 'queue_length{instance="prometheus-1"} > 100 and on () max_over_time(cloud_up[<80>])'}
+                    - {alert: OnJitter, expr: 'queue_length{instance="prometheus-2"} > 100 and on () rate(container_seconds_total[<12>]) > 0'}
+                    - {alert: OnSlowClock, expr: 'queue_length{instance="prometheus-3"} > 100 and on () max_over_time(slow_clock_up[<80>])'}
                     """,
                     """
                     - {record: 'team:errors:ratio', expr: 'instance:errors:ratio * on (instance) group_left (team) service_info'}

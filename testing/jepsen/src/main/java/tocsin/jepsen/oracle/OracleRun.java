@@ -63,7 +63,8 @@ record OracleRun(
         Duration backlog = Duration.ZERO;
         if (faults.contains(SampleFault.DOWNTIME)) {
             backlog = SampleFault.DOWNTIME.length(timing).plus(RESTART);
-        } else if (faults.contains(SampleFault.SENDER_LAG)) {
+        } else if (faults.contains(SampleFault.SENDER_LAG)
+                || faults.contains(SampleFault.SITE_LAG)) {
             backlog = SampleFault.SENDER_LAG.length(timing);
         }
         return timing.steps((int) backlog.plus(Timing.MAX_SETTLE).dividedBy(timing.step()) + 2);
@@ -137,7 +138,9 @@ record OracleRun(
         oracle.irregularGroups(start, end, new Phases(timing.step()))
                 .forEach(problem -> errors.add("the oracle's " + problem));
         var disturbances = new ArrayList<>(injected);
-        disturbances.addAll(lags(parts.balancer().writes()));
+        List<LoadBalancer.Write> writes = parts.balancer().writes();
+        disturbances.addAll(lags(writes, SampleFault.SENDER_LAG));
+        disturbances.addAll(lags(writes, SampleFault.SITE_LAG));
         return new Evidence(
                 timing,
                 end,
@@ -146,22 +149,25 @@ record OracleRun(
                 disturbances,
                 parts.monitor().settle(),
                 parts.monitor().timers(),
+                parts.monitor().rewinds(),
                 oracle.series(start, end, timing.step()),
                 stored,
                 errors);
     }
 
     /// The periods in which accepted samples were older than `settle` can be.
-    private static List<Disturbance> lags(List<LoadBalancer.Write> writes) {
+    private static List<Disturbance> lags(List<LoadBalancer.Write> writes, SampleFault kind) {
         var lags = new ArrayList<Disturbance>();
         for (LoadBalancer.Write write : writes) {
             Instant from = write.oldest();
             if (write.answer().status() / 100 == 2
+                    && !write.sender().equals(UntidySender.JOB)
+                    && write.sender().equals(Scraper.LAGGING_SITE) == (kind == SampleFault.SITE_LAG)
                     && from.plus(Timing.MAX_SETTLE).isBefore(write.at())) {
                 if (!lags.isEmpty() && lags.getLast().to().isAfter(from)) {
                     from = Collections.min(List.of(from, lags.removeLast().from()));
                 }
-                lags.add(new Disturbance(SampleFault.SENDER_LAG, "late writes", from, write.at()));
+                lags.add(new Disturbance(kind, "late writes", from, write.at()));
             }
         }
         return lags;

@@ -38,7 +38,8 @@ final class OtlpSender implements AutoCloseable {
 
     private void export() {
         List<Sample> samples = pods.export(part++, phases.avoid(System.currentTimeMillis()));
-        var request = new LoadBalancer.Request(Pods.JOB, PATH, HEADERS, encode(samples), samples);
+        var request =
+                new LoadBalancer.Request(Pods.JOB, PATH, HEADERS, encode(samples), samples, 0);
         queue.execute(() -> balancer.deliver(request));
     }
 

@@ -61,6 +61,17 @@ final class Pods {
         if (part % (4 * PARTS) == 3) {
             samples.add(counter("slow_requests_total", "slow", now, RATE));
         }
+        // A push every five minutes, and a pod that is pushed only once.
+        if (part % (20 * PARTS) == 0) {
+            samples.add(
+                    new Sample(
+                            series("backup_failed", "backup"),
+                            now,
+                            during(step, 0, 20, 60) ? 1 : 0));
+        }
+        if (pod == 0) {
+            samples.add(new Sample(series("queue_length", "pod-" + part), now, 1));
+        }
         if (random.nextInt(6) == 0) {
             samples.add(new Sample(series("irregular", "cron"), now, 1));
         }

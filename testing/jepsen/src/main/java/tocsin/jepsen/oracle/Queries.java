@@ -25,8 +25,14 @@ import java.util.function.Function;
 ///
 /// @param delay how much later than the original samples the server's timestamps are
 record Queries(Function<String, URI> server, Duration delay) {
-    /// The HA pair's samples depend on the elected replica, so only its alerts are compared.
-    private static final String RESULTS = "{__name__=~'.+:.+|ALERTS'}";
+    /// The HA pair's samples depend on the elected replica, so only its alerts are compared. So are
+    /// only the notifications of alerts on old timestamps, whose series depend on the settle time.
+    private static final String RESULTS =
+            "{__name__=~'.+:.+|ALERTS',alertname!~'"
+                    + OracleRules.OLD_SPIKE
+                    + "|"
+                    + OracleRules.OLD_AGE
+                    + "'}";
 
     private static final String INPUT =
             "{job=~'prometheus|vmagent|otlp',__name__!~'filler|ALERTS.*'}";

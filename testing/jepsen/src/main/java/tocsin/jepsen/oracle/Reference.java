@@ -4,6 +4,7 @@ import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
+import tocsin.labels.Labels;
 import tocsin.ports.FreePort;
 
 import java.io.IOException;
@@ -34,11 +35,16 @@ final class Reference implements AutoCloseable {
     private final int port = FreePort.find();
     private final Duration delay;
     private final Daemon daemon;
-    private final NavigableSet<Sample> waiting =
+    private final NavigableSet<Queued> waiting =
             new ConcurrentSkipListSet<>(
-                    Comparator.comparingLong(Sample::timestamp).thenComparing(Sample::series));
+                    Comparator.comparingLong(Queued::due)
+                            .thenComparingLong(each -> each.sample().timestamp())
+                            .thenComparing(each -> each.sample().series()));
     private final Queue<String> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
+
+    /// A sample, and the first evaluation time that is to read it.
+    private record Queued(long due, Sample sample) {}
 
     /// @param delay a whole number of steps
     Reference(Path folder, Timing timing, Duration delay) throws IOException {
@@ -88,21 +94,24 @@ final class Reference implements AutoCloseable {
         return List.copyOf(errors);
     }
 
-    void add(List<Sample> samples) {
+    void add(List<Sample> samples, long visibleFrom) {
         for (Sample sample : samples) {
+            Labels series = sample.series().without(List.of(Scraper.REPLICA_LABEL));
             waiting.add(
-                    new Sample(
-                            sample.series().without(List.of(Scraper.REPLICA_LABEL)),
-                            sample.timestamp() + delay.toMillis(),
-                            sample.value()));
+                    new Queued(
+                            Math.max(sample.timestamp(), visibleFrom) + delay.toMillis(),
+                            new Sample(
+                                    series,
+                                    sample.timestamp() + delay.toMillis(),
+                                    sample.value())));
         }
     }
 
     private void feed() {
         while (!closed) {
             long due = System.currentTimeMillis() + LEAD.toMillis();
-            var batch = new ArrayList<Sample>();
-            while (!waiting.isEmpty() && waiting.first().timestamp() <= due) {
+            var batch = new ArrayList<Queued>();
+            while (!waiting.isEmpty() && waiting.first().due() <= due) {
                 batch.add(waiting.removeFirst());
             }
             if (!batch.isEmpty()) {
@@ -112,12 +121,15 @@ final class Reference implements AutoCloseable {
         }
     }
 
-    private void write(List<Sample> batch) {
+    private void write(List<Queued> batch) {
         try {
-            Http.Answer answer = Http.postSamples(uri("/api/v1/write"), RemoteWrite.encode(batch));
+            Http.Answer answer =
+                    Http.postSamples(
+                            uri("/api/v1/write"),
+                            RemoteWrite.encode(batch.stream().map(Queued::sample).toList()));
             if (answer.status() / 100 != 2) {
                 errors.add("the oracle refused samples: " + answer);
-            } else if (batch.getFirst().timestamp() < System.currentTimeMillis()) {
+            } else if (batch.getFirst().due() < System.currentTimeMillis()) {
                 errors.add("the oracle got a sample too late: " + batch.getFirst());
             }
         } catch (UncheckedIOException e) {

@@ -11,6 +11,8 @@ public enum SampleFault {
     DISK_WIPE,
     /// No member gets samples. The senders then deliver their backlogs.
     SENDER_LAG,
+    /// No member gets the samples of one site, which has the same metrics as a punctual one.
+    SITE_LAG,
     /// A member loses its peers and its senders for longer than the tolerance.
     CUT_OFF,
     /// A member loses its peers, and both sides get a share of the samples.
@@ -30,7 +32,7 @@ public enum SampleFault {
 
     Duration length(Timing timing) {
         return switch (this) {
-            case SENDER_LAG, DOWNTIME -> timing.steps(12);
+            case SENDER_LAG, SITE_LAG, DOWNTIME -> timing.steps(12);
             case PARTITION -> timing.steps(9);
             case CUT_OFF -> timing.lookback().plus(timing.steps(6));
             case KILL, DISK_WIPE, RESTART, PAUSE, UNFED_MEMBER, REPLICA_FAILOVER ->
@@ -45,7 +47,7 @@ public enum SampleFault {
 
     /// Whether a member evaluates rules without some of the samples.
     boolean withholdsSamples() {
-        return this == SENDER_LAG || this == DOWNTIME || partitions();
+        return this == SENDER_LAG || this == SITE_LAG || this == DOWNTIME || partitions();
     }
 
     /// Whether two sides evaluate and notify.

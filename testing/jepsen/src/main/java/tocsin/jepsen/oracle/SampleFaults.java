@@ -35,6 +35,10 @@ record SampleFaults(
                 balancer.exclude(Set.copyOf(cluster.members()));
                 return "all senders";
             }
+            case SITE_LAG -> {
+                balancer.stall(Set.of(Scraper.LAGGING_SITE));
+                return Scraper.LAGGING_SITE;
+            }
             case CUT_OFF -> {
                 balancer.exclude(Set.of(victim));
                 isolate(victim);
@@ -77,6 +81,7 @@ record SampleFaults(
         }
         replicas.stream().filter(daemon -> !daemon.isAlive()).forEach(Daemon::start);
         balancer.exclude(Set.of());
+        balancer.stall(Set.of());
         cluster.awaitWhole();
     }
 }

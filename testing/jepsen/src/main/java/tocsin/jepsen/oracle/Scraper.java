@@ -14,9 +14,14 @@ import java.util.List;
 record Scraper(Path folder, Duration step, Exporter target, LoadBalancer balancer) {
     static final String REPLICA_LABEL = "prometheus_replica";
 
+    /// The jobs of two sites. Each is also the start of its series' `instance`.
+    static final String PUNCTUAL_SITE = "prometheus";
+
+    static final String LAGGING_SITE = "vmagent";
+
     /// A Prometheus with the default remote write settings.
     Daemon prometheus() throws IOException {
-        String name = "prometheus";
+        String name = PUNCTUAL_SITE;
         return prometheus(name, scrapeConfig(name, "{}") + remoteWrite(name, "{}"));
     }
 
@@ -30,10 +35,10 @@ record Scraper(Path folder, Duration step, Exporter target, LoadBalancer balance
 
     /// A vmagent with the default remote write settings.
     Daemon vmagent() throws IOException {
-        String name = "vmagent";
+        String name = LAGGING_SITE;
         return daemon(
                 name,
-                Commands.require(name).toString(),
+                Commands.require("vmagent").toString(),
                 "-promscrape.config=" + write(name, scrapeConfig(name, "{}")),
                 "-remoteWrite.url=" + balancer.url(name),
                 "-remoteWrite.tmpDataPath=" + folder.resolve(name),

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/// The processes and servers of a run. Prometheus, vmagent, an OTLP sender and an HA pair write
-/// through one load balancer to three members and the oracle.
+/// The processes and servers of a run. Prometheus, vmagent, an OTLP sender, an untidy one and an HA
+/// pair write through one load balancer to three members and the oracle.
 final class Testbed implements AutoCloseable {
     private static final int MEMBERS = 3;
 
@@ -70,6 +70,8 @@ final class Testbed implements AutoCloseable {
         }
         var otlp = new OtlpSender(new Pods(script, step, new Random(run.seed())), phases, balancer);
         closers.push(otlp::close);
+        var untidy = new UntidySender(step, new Random(run.seed()), balancer);
+        closers.push(untidy::close);
         var monitor = new Monitor(cluster.members());
         closers.push(monitor::close);
         loadRules(cluster, rules, run.timing());

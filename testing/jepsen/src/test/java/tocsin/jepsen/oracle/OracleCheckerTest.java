@@ -32,6 +32,7 @@ final class OracleCheckerTest {
     private final List<String> timers = new ArrayList<>(List.of("03:00", "03:00"));
     private final List<String> errors = new ArrayList<>();
     private Duration settle = Duration.ofSeconds(5);
+    private long rewinds;
     private Series secondMember = RECORDED;
 
     private static Instant at(int second) {
@@ -72,6 +73,7 @@ final class OracleCheckerTest {
                         disturbances,
                         new TreeMap<>(Map.of(at(0), settle)),
                         Map.of(new Alert(OracleRules.PENDING, "a"), timers),
+                        rewinds,
                         RECORDED,
                         new TreeMap<>(Map.of("a", RECORDED, "b", secondMember)),
                         errors));
@@ -300,5 +302,44 @@ final class OracleCheckerTest {
         timers.add("03:10");
         settle = Duration.ofSeconds(16);
         assertThat(problems()).containsExactly("timer reset", "settle above its limit");
+    }
+
+    @Test
+    void oneSitesLagExcusesNothingAtTheOther() {
+        fault(SampleFault.SITE_LAG, 50, 300);
+        incident(THRESHOLD, 100, 200);
+        notified(THRESHOLD, 100, 310, 311);
+        assertThat(problems()).isEmpty();
+
+        var punctual = new Alert(THRESHOLD, Scraper.PUNCTUAL_SITE + "-1");
+        incidents.add(new Incident(punctual, at(100), Optional.empty()));
+        notifications.add(new Notification(punctual, at(310), true, at(100)));
+        assertThat(problems()).containsExactly("late");
+    }
+
+    @Test
+    void onlyAFaultExcusesARewindAndOnlyALagAPageOnAnOldSpike() {
+        rewinds = 1;
+        notified(OracleRules.OLD_SPIKE, 150, 155, 500);
+        assertThat(problems()).containsExactly("false", "rewinds without a fault");
+
+        fault(SampleFault.KILL, 60, 100);
+        assertThat(problems()).containsExactly("false");
+
+        fault(SampleFault.DOWNTIME, 60, 100);
+        assertThat(problems()).isEmpty();
+
+        notifications.removeLast();
+        assertThat(problems()).containsExactly("not resolved");
+    }
+
+    @Test
+    void onlyAMemberWithoutItsPeersMaySayThatItIsCutOff() {
+        notified(OracleRules.CUT_OFF, 200, 200, 330);
+        fault(SampleFault.SENDER_LAG, 100, 300);
+        assertThat(problems()).containsExactly("false");
+
+        fault(SampleFault.CUT_OFF, 100, 300);
+        assertThat(problems()).isEmpty();
     }
 }
