@@ -22,7 +22,7 @@ final class PlantedFaultTest {
                     """
                     store       | storage.local.Replay#sample                  | CRASHES | 0 | WRONG_RECORD
                     replication | storage.replication.PeerStream#apply         | NONE    | 0 | WRONG_RECORD
-                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES | 0 | FALSE_PAGE
+                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES | 0 | MISSED_PAGE
                     alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG     | 5 | MISSED_PAGE
                     pipeline    | inhibit.Inhibitor#observe                    | NONE    | 0 | INHIBITED_PAGE
                     mesh        | mesh.MapReplica#receive                      | NONE    | 0 | DUPLICATE
