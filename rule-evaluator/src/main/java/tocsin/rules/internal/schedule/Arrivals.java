@@ -13,13 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,12 +33,15 @@ final class Arrivals implements ArrivalListener {
     private final Settle settle;
     private final Backlogs backlogs;
     private final Runnable onLate;
-    private final Map<Labels, Range> late = new ConcurrentHashMap<>();
+    private final ReentrantLock lock = new ReentrantLock();
     private final AtomicBoolean announced = new AtomicBoolean();
     private final AtomicLong evaluatedThrough = new AtomicLong(Long.MIN_VALUE);
     private final AtomicReference<@Nullable Runnable> onNextReceived = new AtomicReference<>();
     private volatile Instant lastReceived = Instant.MIN;
     private volatile Predicate<String> isRead = _ -> false;
+
+    /// The late samples that are due. Guarded by [#lock].
+    private Map<Labels, Range> late = new HashMap<>();
 
     /// @param onLate runs on the loop when there is something to drain
     Arrivals(
@@ -119,13 +121,29 @@ final class Arrivals implements ArrivalListener {
     }
 
     private void due(Labels series, Range range) {
-        late.merge(
-                late.size() < MAX_SERIES
-                        ? series
-                        : series.retain(Set.of(Labels.METRIC_NAME, Labels.ALERT_NAME)),
-                range,
-                Range::with);
+        lock.lock();
+        try {
+            late.merge(
+                    late.size() < MAX_SERIES
+                            ? series
+                            : series.retain(Set.of(Labels.METRIC_NAME, Labels.ALERT_NAME)),
+                    range,
+                    Range::with);
+        } finally {
+            lock.unlock();
+        }
         announce();
+    }
+
+    private Map<Labels, Range> takeLate() {
+        lock.lock();
+        try {
+            Map<Labels, Range> taken = late;
+            late = new HashMap<>();
+            return taken;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void announce() {
@@ -138,13 +156,10 @@ final class Arrivals implements ArrivalListener {
     Map<SeriesName, Map<Labels, Range>> drain() {
         var byName = new LinkedHashMap<SeriesName, Map<Labels, Range>>();
         if (announced.getAndSet(false)) {
-            for (Labels series : List.copyOf(late.keySet())) {
-                Range range = late.remove(series);
-                if (range != null) {
-                    byName.computeIfAbsent(SeriesName.of(series), _ -> new HashMap<>())
-                            .put(series, range);
-                }
-            }
+            takeLate()
+                    .forEach((series, range) ->
+                            byName.computeIfAbsent(SeriesName.of(series), _ -> new HashMap<>())
+                                    .put(series, range));
         }
         return byName;
     }

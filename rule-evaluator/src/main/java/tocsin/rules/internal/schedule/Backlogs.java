@@ -6,6 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -229,9 +230,10 @@ final class Backlogs {
         runs.forEach((series, run) -> report.accept(run, series));
     }
 
-    /// The oldest timestamp of the backlogs that are not due yet, or [Long#MAX_VALUE].
-    long oldestArriving() {
-        return oldestArriving.get();
+    /// The oldest timestamp of the backlogs that are not due yet, or [Instant#MAX].
+    Instant oldestArriving() {
+        long oldest = oldestArriving.get();
+        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(oldest);
     }
 
     /// Forgets the series that have fallen silent. A backlog that takes longer to arrive than a

@@ -4,11 +4,8 @@ import tocsin.loop.EventLoop;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.BinaryOperator;
 
 /// Remembers the marks of rules for one to two periods. Confined to the rules loop.
 final class RecentMarks {
@@ -25,16 +22,15 @@ final class RecentMarks {
 
     void add(String ruleKey, Instant from) {
         age();
-        current.merge(ruleKey, from, BinaryOperator.minBy(Instant::compareTo));
+        current.merge(ruleKey, from, OldestMarks::earlier);
     }
 
     /// The oldest time that a rule was marked from, or [Instant#MAX].
     Instant oldest(String ruleKey) {
         age();
-        return Collections.min(
-                List.of(
-                        current.getOrDefault(ruleKey, Instant.MAX),
-                        previous.getOrDefault(ruleKey, Instant.MAX)));
+        return OldestMarks.earlier(
+                current.getOrDefault(ruleKey, Instant.MAX),
+                previous.getOrDefault(ruleKey, Instant.MAX));
     }
 
     private void age() {

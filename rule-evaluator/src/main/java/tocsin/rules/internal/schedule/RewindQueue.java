@@ -1,5 +1,7 @@
 package tocsin.rules.internal.schedule;
 
+import static tocsin.rules.internal.schedule.OldestMarks.earlier;
+
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
@@ -31,6 +33,7 @@ final class RewindQueue {
     private final Map<String, GroupScheduler> groups;
     private final Consumer<Optional<Scope>> onMarked;
     private final Map<Optional<Scope>, Map<String, Instant>> lanes = new LinkedHashMap<>();
+    private final Map<Optional<Scope>, OldestMarks> oldest = new HashMap<>();
     private RuleIndex index = new RuleIndex(List.of());
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
 
@@ -165,6 +168,7 @@ final class RewindQueue {
                 newStandby.add(key, from);
             } else if (from.isBefore(waiting(lane).getOrDefault(key, Instant.MAX))) {
                 lanes.computeIfAbsent(lane, _ -> new LinkedHashMap<>()).put(key, from);
+                oldest.merge(lane, OldestMarks.of(entry.rule(), from), OldestMarks::with);
                 SeriesName output = entry.rule().output();
                 index.readers(entry.rule()).forEach(reader -> open.add(reader.entry()));
                 index.writers(output).stream()
@@ -199,9 +203,8 @@ final class RewindQueue {
         return lanes.values().stream().anyMatch(waiting -> waiting.containsKey(ruleKey));
     }
 
-    /// The first times of the marked rules of each lane, by rule key.
-    Stream<Map<String, Instant>> marks() {
-        return lanes.values().stream();
+    OldestMarks oldest() {
+        return oldest.values().stream().reduce(OldestMarks.NONE, OldestMarks::with);
     }
 
     /// The groups that have marked rules in a lane.
@@ -214,14 +217,11 @@ final class RewindQueue {
 
     /// Removes the marks of a lane, and returns them by rule key.
     Map<String, Instant> take(Optional<Scope> lane) {
+        oldest.remove(lane);
         return Objects.requireNonNullElse(lanes.remove(lane), Map.of());
     }
 
     private GroupScheduler scheduler(RuleIndex.Entry entry) {
         return Objects.requireNonNull(groups.get(entry.group().key()));
-    }
-
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 }

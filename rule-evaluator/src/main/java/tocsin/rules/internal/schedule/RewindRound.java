@@ -50,17 +50,23 @@ final class RewindRound {
         private final GroupScheduler scheduler;
         private final GroupRewind rewind;
         private final List<String> rules;
+        private final OldestMarks oldest;
         private final boolean owner;
         private final long term;
         private Instant next;
 
-        Cursor(GroupScheduler scheduler, GroupRewind rewind, List<String> rules, Instant first) {
+        Cursor(
+                GroupScheduler scheduler,
+                GroupRewind rewind,
+                List<String> rules,
+                OldestMarks oldest) {
             this.scheduler = scheduler;
             this.rewind = rewind;
             this.rules = rules;
             this.owner = scheduler.ownership().isOwner();
             this.term = scheduler.ownership().term();
-            this.next = first;
+            this.oldest = oldest;
+            this.next = oldest.any();
         }
 
         boolean isValid() {
@@ -99,6 +105,7 @@ final class RewindRound {
         Map<String, Instant> marks = queue.take(lane);
         for (GroupScheduler scheduler : groups) {
             var firsts = new LinkedHashMap<RuleIndex.Entry, Instant>();
+            OldestMarks oldest = OldestMarks.NONE;
             for (Rule rule : scheduler.group().rules()) {
                 Instant from = marks.get(rule.key());
                 if (from == null) {
@@ -113,6 +120,7 @@ final class RewindRound {
                     } else {
                         firsts.put(queue.index().get(rule.key()).orElseThrow(), first);
                         rules.put(rule.key(), first);
+                        oldest = oldest.with(OldestMarks.of(rule, first));
                     }
                 } else {
                     queue.mark(lane, rule.key(), from);
@@ -124,7 +132,7 @@ final class RewindRound {
                                 scheduler,
                                 new GroupRewind(scheduler.group(), firsts, context, late),
                                 firsts.keySet().stream().map(entry -> entry.rule().key()).toList(),
-                                Collections.min(firsts.values())));
+                                oldest));
             }
         }
         budget.restart();
@@ -151,9 +159,11 @@ final class RewindRound {
         return rules.containsKey(ruleKey);
     }
 
-    /// The times that the unfinished rules started from, by rule key.
-    Map<String, Instant> marks() {
-        return Map.copyOf(rules);
+    /// The times that the unfinished groups started from.
+    OldestMarks oldest() {
+        return cursors.stream()
+                .map(cursor -> cursor.oldest)
+                .reduce(OldestMarks.NONE, OldestMarks::with);
     }
 
     /// Takes the next step, or finishes the groups that have none left.
@@ -235,7 +245,6 @@ final class RewindRound {
 
     /// Leaves the rules to a later rewind, after a reload or a change of owner.
     private void abandon(Cursor cursor) {
-
         cursor.rules.forEach(key -> queue.mark(lane, key, Objects.requireNonNull(rules.get(key))));
         remove(cursor);
     }

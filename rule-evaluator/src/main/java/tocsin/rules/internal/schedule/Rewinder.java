@@ -22,14 +22,10 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -75,7 +71,7 @@ final class Rewinder implements LateSamples {
     private long resumesAt;
 
     /// The marks of the rewinds that have started since the status was last renewed.
-    private final Map<String, Instant> recentlyRewound = new HashMap<>();
+    private OldestMarks recentlyRewound = OldestMarks.NONE;
 
     /// The rewinds of one team.
     private final class Lane {
@@ -121,10 +117,7 @@ final class Rewinder implements LateSamples {
                             () -> ended(Duration.ofNanos(loop.monotonicNanos() - start)));
             if (planned.plan(Rewinder.this, Rewinder.this::isRunning)) {
                 round = Optional.of(planned);
-                planned.marks()
-                        .forEach((rule, first) ->
-                                recentlyRewound.merge(
-                                        rule, first, BinaryOperator.minBy(Instant::compareTo)));
+                recentlyRewound = recentlyRewound.with(planned.oldest());
                 planned.advance();
             }
         }
@@ -318,7 +311,7 @@ final class Rewinder implements LateSamples {
             noticeLateSamples();
             due.forEach(Lane::start);
         }
-        Instant oldest = oldest(unfinished(), _ -> true);
+        Instant oldest = unfinished().any();
         metrics.lag(
                 oldest.isBefore(loop.now()) ? Duration.between(oldest, loop.now()) : Duration.ZERO);
         if (!lanes.isEmpty()) {
@@ -351,20 +344,8 @@ final class Rewinder implements LateSamples {
                 });
     }
 
-    private Stream<Map<String, Instant>> unfinished() {
-        return Stream.concat(rounds().map(RewindRound::marks), queue.marks());
-    }
-
-    private Instant oldest(Stream<Map<String, Instant>> marks, Predicate<Rule> selected) {
-        return marks.flatMap(each -> each.entrySet().stream())
-                .filter(mark ->
-                        queue.index()
-                                .get(mark.getKey())
-                                .filter(entry -> selected.test(entry.rule()))
-                                .isPresent())
-                .map(Map.Entry::getValue)
-                .min(Comparator.naturalOrder())
-                .orElse(Instant.MAX);
+    private OldestMarks unfinished() {
+        return rounds().map(RewindRound::oldest).reduce(queue.oldest(), OldestMarks::with);
     }
 
     /// Renews this member's status. A finished rewind stays in it until the next call, because its
@@ -378,24 +359,15 @@ final class Rewinder implements LateSamples {
         if (!queue.index().all().isEmpty()) {
             publish(/* mayAdvance= */ true);
         }
-        recentlyRewound.clear();
+        recentlyRewound = OldestMarks.NONE;
     }
 
     /// A new process would see only the rest of a backlog that is still arriving.
     private void publish(boolean mayAdvance) {
-        List<Map<String, Instant>> marks =
-                Stream.concat(unfinished(), Stream.of(recentlyRewound)).toList();
-        long arriving = arrivals.backlogs().oldestArriving();
-        publish(context.self(), oldest(marks.stream(), Rule::isAlerting), mayAdvance);
-        publish(
-                context.self() + OWN,
-                Collections.min(
-                        List.of(
-                                oldest(marks.stream(), _ -> true),
-                                arriving == Long.MAX_VALUE
-                                        ? Instant.MAX
-                                        : Instant.ofEpochMilli(arriving))),
-                mayAdvance);
+        OldestMarks marks = unfinished().with(recentlyRewound);
+        Instant arriving = arrivals.backlogs().oldestArriving();
+        publish(context.self(), marks.alerting(), mayAdvance);
+        publish(context.self() + OWN, OldestMarks.earlier(marks.any(), arriving), mayAdvance);
     }
 
     private void publish(String key, Instant pending, boolean mayAdvance) {

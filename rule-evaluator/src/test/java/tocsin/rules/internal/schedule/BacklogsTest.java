@@ -62,7 +62,7 @@ class BacklogsTest {
             arrive(at, 840);
         }
         assertThat(due).isEmpty();
-        assertThat(backlogs.oldestArriving()).isBetween(570_000L, 600_000L);
+        assertThat(backlogs.oldestArriving().toEpochMilli()).isBetween(570_000L, 600_000L);
         for (long at = 765; at <= 870; at += 15) {
             arrive(at, Math.max(841, at + usualAge));
         }
