@@ -6,6 +6,7 @@ import tocsin.labels.Matcher;
 import tocsin.rules.Oracle;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.UntidySamples;
+import tocsin.rules.UntidySamples.Kind;
 import tocsin.rules.Workload;
 
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -67,8 +69,12 @@ final class MemberScenario {
     /// What goes wrong in a run.
     enum Faults {
         NONE,
-        /// No fault either: the timestamps of one site are always minutes old.
-        OLD_TIMESTAMPS,
+        /// No fault either, like the next four: one site is untidy as [Kind] describes.
+        OLD_TIMESTAMPS(Kind.OLD),
+        JITTER(Kind.JITTER),
+        SLOW_CLOCK(Kind.SLOW_CLOCK),
+        SPARSE(Kind.SPARSE),
+        NEW_PODS(Kind.NEW_PODS),
         /// Each sender stalls twice, and then sends its backlog.
         LAG,
         /// One member at a time is killed and restarted, or reloads.
@@ -80,7 +86,17 @@ final class MemberScenario {
         /// For some minutes, one member runs only in short bursts.
         STARVATION,
         /// The members' clocks differ by up to four seconds.
-        CLOCK_SKEW
+        CLOCK_SKEW;
+
+        private final Optional<Kind> untidy;
+
+        Faults() {
+            untidy = Optional.empty();
+        }
+
+        Faults(Kind kind) {
+            untidy = Optional.of(kind);
+        }
     }
 
     /// The result of a run.
@@ -128,7 +144,7 @@ final class MemberScenario {
         cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, "groups: []");
         cluster.startAll();
         NavigableMap<Instant, List<Sample>> visible =
-                faults == Faults.OLD_TIMESTAMPS ? sendOldTimestamps() : sendScrapes();
+                faults.untidy.map(this::sendUntidy).orElseGet(this::sendScrapes);
         plan(faults);
         team.plan();
         cluster.time.advance(BOOT.plus(WARM_UP));
@@ -152,7 +168,7 @@ final class MemberScenario {
                 new ArrayList<>(
                         new Judge(oracle.incidents, disturbances, received, TOLERANCE, end)
                                 .violations());
-        if (faults == Faults.NONE || faults == Faults.OLD_TIMESTAMPS) {
+        if (faults == Faults.NONE || faults.untidy.isPresent()) {
             cluster.live().values().stream()
                     .filter(member -> member.counter("tocsin_rule_rewinds") > 0)
                     .findFirst()
@@ -188,10 +204,10 @@ final class MemberScenario {
         return new TreeMap<>(Map.of(Instant.MIN, new ArrayList<>(workload.samples())));
     }
 
-    private NavigableMap<Instant, List<Sample>> sendOldTimestamps() {
-        var old = new UntidySamples(UntidySamples.Kind.OLD, workload, random.split(), start);
-        old.requests.forEach(new SimSender(cluster, random.split())::send);
-        return old.visible;
+    private NavigableMap<Instant, List<Sample>> sendUntidy(Kind kind) {
+        var untidy = new UntidySamples(kind, workload, random.split(), start);
+        untidy.requests.forEach(new SimSender(cluster, random.split())::send);
+        return untidy.visible;
     }
 
     static String lines(List<?> items) {
@@ -210,7 +226,7 @@ final class MemberScenario {
 
     private void plan(Faults faults) {
         switch (faults) {
-            case NONE, OLD_TIMESTAMPS -> {}
+            case NONE, OLD_TIMESTAMPS, JITTER, SLOW_CLOCK, SPARSE, NEW_PODS -> {}
             case LAG -> lag();
             case CRASHES -> crashes();
             case CRASHES_AND_LAG -> {

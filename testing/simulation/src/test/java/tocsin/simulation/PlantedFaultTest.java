@@ -21,13 +21,14 @@ final class PlantedFaultTest {
             textBlock =
                     """
                     store       | storage.local.Replay#sample                  | CRASHES | 0 | WRONG_RECORD
-                    replication | storage.replication.PeerStream#apply         | NONE    | 0 | WRONG_RECORD
+                    replication | storage.replication.PeerStream#apply         | NONE    | 0 | WRONG_RECORD FALSE_PAGE
                     rules       | rules.internal.replicated.RuleStates#put     | CRASHES | 0 | MISSED_PAGE
                     alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG     | 5 | MISSED_PAGE
                     pipeline    | inhibit.Inhibitor#observe                    | NONE    | 0 | INHIBITED_PAGE
                     mesh        | mesh.MapReplica#receive                      | NONE    | 0 | DUPLICATE
                     """)
-    void theScenarioFindsAFaultIn(String part, String method, Faults faults, long seed, String kind)
+    void theScenarioFindsAFaultIn(
+            String part, String method, Faults faults, long seed, String kinds)
             throws ReflectiveOperationException {
         var loader = new EmptiedMethodLoader("tocsin." + method);
 
@@ -36,7 +37,7 @@ final class PlantedFaultTest {
                 (BiFunction<String, Long, List<String>>)
                         loader.loadClass(Violations.class.getName()).getConstructor().newInstance();
 
-        assertThat(run.apply(faults.name(), seed)).as(part).contains(kind);
+        assertThat(run.apply(faults.name(), seed)).as(part).contains(kinds.split(" "));
     }
 
     /// Runs a seed with the classes of its own loader, so it takes and returns only the JDK's
