@@ -47,6 +47,7 @@ public final class RulesInCluster {
             member.reload();
         }
         run.measure("first two evaluations", WARM_UP_SECONDS);
+        run.measure("next two evaluations", WARM_UP_SECONDS);
         run.measure("steady", Integer.parseInt(arguments[4]));
         String last = members.getLast();
         run.members.removeLast();
