@@ -33,7 +33,7 @@ public final class UntidySamples {
         NEW_PODS(5);
 
         /// The age of a steady series, which keeps the settle time constant.
-        final Duration settle;
+        public final Duration settle;
 
         Kind(int seconds) {
             settle = Duration.ofSeconds(seconds);

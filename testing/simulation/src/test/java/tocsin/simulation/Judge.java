@@ -26,8 +26,8 @@ import java.util.function.BiFunction;
 /// timers, the inhibition and the [Disturbance]s, and nothing of a member's state.
 final class Judge {
 
-    /// From an evaluation's time until its result has reached every pipeline and a receiver.
-    private static final Duration SLACK = Duration.ofSeconds(10);
+    /// From an evaluation's start until its result has reached every pipeline and a receiver.
+    private static final Duration DELIVERY = Duration.ofSeconds(5);
 
     /// A member's clock may be this far ahead of the receiver's.
     private static final Duration MAX_SKEW = Duration.ofSeconds(2);
@@ -112,19 +112,23 @@ final class Judge {
     private final List<Incident> incidents;
     private final List<Disturbance> disturbances;
     private final List<Received> received;
+    private final Duration slack;
     private final Duration tolerance;
     private final Instant end;
     private final List<Page> pages = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
 
+    /// @param settle how long after its time an evaluation starts
     /// @param tolerance by how much a resolution may be late
     /// @param end when the senders stopped; what arrived later is not judged
     Judge(
             List<Incident> incidents,
             List<Disturbance> disturbances,
             List<Received> received,
+            Duration settle,
             Duration tolerance,
             Instant end) {
+        this.slack = settle.plus(DELIVERY);
         this.tolerance = tolerance;
         this.incidents =
                 incidents.stream()
@@ -155,8 +159,8 @@ final class Judge {
     }
 
     /// The longest time in which a receiver need not see a change.
-    private static Duration delayOf(String receiver) {
-        return SLACK.plusSeconds(receiver.equals("fast") ? 5 : 300);
+    private Duration delayOf(String receiver) {
+        return slack.plusSeconds(receiver.equals("fast") ? 5 : 300);
     }
 
     private void collectPages() {
@@ -287,7 +291,7 @@ final class Judge {
                 report(Kind.FALSE_PAGE, "%s in %s", page, ofAlert);
             }
             for (Incident source : sourcesOf(alert)) {
-                if (deadline(source.start(), SLACK).isBefore(page.opened())
+                if (deadline(source.start(), slack).isBefore(page.opened())
                         && source.end().isAfter(page.opened())) {
                     report(Kind.INHIBITED_PAGE, "%s by %s", page, source);
                 }
@@ -339,7 +343,7 @@ final class Judge {
         return disturbances.stream()
                 .anyMatch(each ->
                         each.delaysSamples()
-                                && each.from().minus(SLACK).isBefore(to)
+                                && each.from().minus(slack).isBefore(to)
                                 && each.over().isAfter(from));
     }
 

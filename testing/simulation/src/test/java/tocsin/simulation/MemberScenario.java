@@ -42,6 +42,9 @@ final class MemberScenario {
     /// Faults end this long before the senders do, so that their effects can be judged.
     private static final Duration CALM = Duration.ofMinutes(5);
 
+    /// As from Prometheus, the rest of a scrape follows this much later.
+    private static final Duration BATCHING = Duration.ofSeconds(5);
+
     private static final Duration AFTERWARDS = Duration.ofSeconds(40);
 
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
@@ -164,9 +167,10 @@ final class MemberScenario {
                         visible,
                         loaded,
                         end.plus(CALM));
+        Duration settle = faults.untidy.map(kind -> kind.settle).orElse(BATCHING);
         List<Judge.Violation> violations =
                 new ArrayList<>(
-                        new Judge(oracle.incidents, disturbances, received, TOLERANCE, end)
+                        new Judge(oracle.incidents, disturbances, received, settle, TOLERANCE, end)
                                 .violations());
         if (faults == Faults.NONE || faults.untidy.isPresent()) {
             cluster.live().values().stream()
@@ -195,9 +199,8 @@ final class MemberScenario {
         for (List<Workload.Scrape> site : workload.scrapes()) {
             var sender = new SimSender(cluster, random.split());
             for (Workload.Scrape scrape : site) {
-                // As from Prometheus, the rest of a scrape follows five seconds later.
                 sender.send(scrape.at(), scrape.samples().subList(0, 2));
-                sender.send(scrape.at().plusSeconds(5), scrape.samples().subList(2, 5));
+                sender.send(scrape.at().plus(BATCHING), scrape.samples().subList(2, 5));
             }
             senders.add(sender);
         }
