@@ -210,7 +210,20 @@ final class MemberScenario {
     private NavigableMap<Instant, List<Sample>> sendUntidy(Kind kind) {
         var untidy = new UntidySamples(kind, workload, random.split(), start);
         untidy.requests.forEach(new SimSender(cluster, random.split())::send);
+        if (kind.settle.compareTo(BATCHING) > 0) {
+            keepSettleAtItsCap(kind.settle);
+        }
         return untidy.visible;
+    }
+
+    /// The reference assumes a constant settle time. An age above the cap does not count, so this
+    /// series leaves some time for the network.
+    private void keepSettleAtItsCap(Duration cap) {
+        var sender = new SimSender(cluster, random.split());
+        for (Instant at = start; at.isBefore(end); at = at.plus(BATCHING)) {
+            var sample = new Sample(Labels.of(Labels.METRIC_NAME, "steady"), at.toEpochMilli(), 1);
+            sender.send(at.plus(cap).minusMillis(200), List.of(sample));
+        }
     }
 
     static String lines(List<?> items) {

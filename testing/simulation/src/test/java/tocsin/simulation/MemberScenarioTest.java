@@ -47,6 +47,28 @@ final class MemberScenarioTest {
         assertPasses(seed, faults);
     }
 
+    /// These seeds show faults that are not fixed, so [#aRangeOfSeedsPasses] fails at them.
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    LAG             |  6 | MISSED_PAGE     | an incident from a backlog pages 148 s after the lag
+                    CRASHES_AND_LAG |  6 | MISSED_PAGE     | the same incident, with crashes
+                    LAG             |  7 | WRONG_RECORD    | recorded samples from a lag stay missing
+                    LAG             | 10 | LATE_RESOLUTION | an extra page on absence is held after the lag
+                    PARTITION       |  3 | LATE_RESOLUTION | a hold runs from the heal, into the next incident
+                    PARTITION       |  9 | LATE_RESOLUTION | likewise, after a shorter partition
+                    LOST_DISK       |  9 | WRONG_RECORD    | ALERTS lacks the last evaluation before the loss
+                    STARVATION      |  1 | WRONG_RECORD    | a short stall splits a scrape, and is no backlog
+                    JITTER          |  8 | NEEDLESS_REWIND | jitter causes a rewind
+                    SLOW_CLOCK      |  8 | NEEDLESS_REWIND | a slow clock causes a rewind
+                    """)
+    @Tag("soak")
+    void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
+        assertThat(MemberScenario.run(seed, faults).kinds()).as(what).containsExactly(kind);
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
