@@ -1,5 +1,6 @@
 package tocsin.oncall.internal;
 
+import static tocsin.duration.internal.Instants.earlier;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 
@@ -98,9 +99,5 @@ public record Rotation(
 
     private Instant instant(LocalDateTime wall) {
         return wall.atZone(zone).toInstant();
-    }
-
-    private static Instant earlier(Instant a, Instant b) {
-        return a.isBefore(b) ? a : b;
     }
 }

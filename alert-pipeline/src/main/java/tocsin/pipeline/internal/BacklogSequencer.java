@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal;
 
+import static tocsin.duration.internal.Instants.later;
 import tocsin.alert.Alert;
 import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
@@ -108,14 +109,14 @@ final class BacklogSequencer {
 
     /// Time in which this member was down does not count.
     private boolean isOverdue(BacklogEntry last) {
-        return !last.isMissed() && hasPassed(latest(last.since(), startedAt), TIMING.maxHold());
+        return !last.isMissed() && hasPassed(later(last.since(), startedAt), TIMING.maxHold());
     }
 
     private boolean isReady(BacklogEntry entry, Duration waited) {
         Alert alert = entry.alert();
         if (entry.isMissed()
                 && parts.routing().get().canBeInhibited(alert)
-                && !hasPassed(latest(entry.since(), startedAt), TIMING.sourceWait())) {
+                && !hasPassed(later(entry.since(), startedAt), TIMING.sourceWait())) {
             return false;
         }
         return stored(entry).filter(this::isFiring).isPresent()
@@ -141,7 +142,7 @@ final class BacklogSequencer {
             skip(waiting.skipping(skips), same.isPresent());
         } else if (same.isPresent() || stored.filter(this::isFiring).map(this::hold).orElse(true)) {
             // The firing version follows one step later, so that peers have the entry first.
-            Instant since = latest(now(), stored.map(Alert::updatedAt).orElse(Instant.MIN));
+            Instant since = later(now(), stored.map(Alert::updatedAt).orElse(Instant.MIN));
             var _ = table.put(waiting.skipping(skips).in(Phase.FIRING, since));
         } else {
             coalesce(waiting, "the alert is firing already");
@@ -285,10 +286,6 @@ final class BacklogSequencer {
 
     private boolean hasPassed(Instant since, Duration timeout) {
         return !now().isBefore(since.plus(timeout));
-    }
-
-    private static Instant latest(Instant a, Instant b) {
-        return Collections.max(List.of(a, b));
     }
 
     private Instant now() {

@@ -1,5 +1,6 @@
 package tocsin.server.migration;
 
+import static tocsin.duration.internal.Instants.earlier;
 import static tocsin.server.migration.SnapshotWriter.message;
 import static tocsin.server.migration.SnapshotWriter.time;
 
@@ -82,10 +83,6 @@ final class SilenceSnapshot {
                 .forEach((name, value) ->
                         stored.message(10, message().text(1, name).text(2, value)));
         return message().message(1, stored).message(2, time(endsAt.plus(retention)));
-    }
-
-    private static Instant earlier(Instant a, Instant b) {
-        return a.isBefore(b) ? a : b;
     }
 
     private static List<List<SnapshotMessage>> matcherSets(SnapshotMessage stored)

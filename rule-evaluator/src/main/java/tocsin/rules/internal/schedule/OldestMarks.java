@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import static tocsin.duration.internal.Instants.earlier;
 import tocsin.rules.internal.group.Rule;
 
 import java.time.Instant;
@@ -13,10 +14,6 @@ record OldestMarks(Instant alerting, Instant any) {
 
     static OldestMarks of(Rule rule, Instant from) {
         return new OldestMarks(rule.isAlerting() ? from : Instant.MAX, from);
-    }
-
-    static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 
     OldestMarks with(OldestMarks other) {

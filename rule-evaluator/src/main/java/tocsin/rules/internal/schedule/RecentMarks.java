@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.duration.internal.Instants;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
@@ -22,13 +23,13 @@ final class RecentMarks {
 
     void add(String ruleKey, Instant from) {
         age();
-        current.merge(ruleKey, from, OldestMarks::earlier);
+        current.merge(ruleKey, from, Instants::earlier);
     }
 
     /// The oldest time that a rule was marked from, or [Instant#MAX].
     Instant oldest(String ruleKey) {
         age();
-        return OldestMarks.earlier(
+        return Instants.earlier(
                 current.getOrDefault(ruleKey, Instant.MAX),
                 previous.getOrDefault(ruleKey, Instant.MAX));
     }

@@ -1,6 +1,6 @@
 package tocsin.rules.internal.schedule;
 
-import static tocsin.rules.internal.schedule.OldestMarks.earlier;
+import static tocsin.duration.internal.Instants.earlier;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import static tocsin.duration.internal.Instants.earlier;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
@@ -367,7 +368,7 @@ final class Rewinder implements LateSamples {
         OldestMarks marks = unfinished().with(recentlyRewound);
         Instant arriving = arrivals.backlogs().oldestArriving();
         publish(context.self(), marks.alerting(), mayAdvance);
-        publish(context.self() + OWN, OldestMarks.earlier(marks.any(), arriving), mayAdvance);
+        publish(context.self() + OWN, earlier(marks.any(), arriving), mayAdvance);
     }
 
     private void publish(String key, Instant pending, boolean mayAdvance) {

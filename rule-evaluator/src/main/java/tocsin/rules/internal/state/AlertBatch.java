@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import static tocsin.duration.internal.Instants.earlier;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertSink;
@@ -117,9 +118,5 @@ public final class AlertBatch {
         if (!alerts.isEmpty()) {
             to.accept(alerts);
         }
-    }
-
-    private static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 }
