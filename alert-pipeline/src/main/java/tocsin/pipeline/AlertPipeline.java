@@ -416,7 +416,7 @@ public final class AlertPipeline {
                                         silencing())
                                 .map(missed::judging)
                                 .toList(),
-                        alert -> holds.isHeld(alert) && !missed.isMissed(alert));
+                        alert -> holds.withholds(alert) && !missed.isMissed(alert));
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 
@@ -515,11 +515,11 @@ public final class AlertPipeline {
 
     /// Announces that rules keep these alerts firing only because late samples may come. Until a
     /// later version fires, they inhibit nothing, and cause no first notification or escalation
-    /// step.
+    /// step. One that the pipeline has not had before is from a backlog, and is notified.
     ///
     /// @param ended each with the end that it would get
     public void hold(List<Alert> ended) {
-        ended.forEach(holds::hold);
+        ended.forEach(alert -> holds.hold(alert, alerts.get(alert.fingerprint())));
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.

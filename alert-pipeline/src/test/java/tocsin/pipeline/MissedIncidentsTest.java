@@ -424,6 +424,40 @@ final class MissedIncidentsTest {
         assertThat(inhibitedBy(b, "Host")).isOne();
     }
 
+    /// Rules cannot tell yet whether it has ended, because other samples are still missing.
+    @Test
+    void anIncidentThatIsHeldFromItsArrivalIsNotifiedAndInhibitsNothing() {
+        Member a = start("a");
+        Member b = start("b");
+        advanceTo(200);
+        hold(a, "Site", 50, 150);
+        send(b, firing("Host", 200));
+        hold(a, "Site", 50, 150);
+        advanceTo(235);
+        assertThat(received).containsExactly("Site 50", "Host 200");
+        missed(a, ended("Site", 50, 150));
+        advanceTo(400);
+        assertThat(received).containsExactly("Site 50", "Host 200", "Site 50-150");
+    }
+
+    @Test
+    void aBlipAfterSuchAnIncidentIsHeldAsUsual() {
+        Member a = start("a");
+        advanceTo(200);
+        hold(a, "Disk", 50, 150);
+        advanceTo(235);
+        missed(a, ended("Disk", 50, 150));
+        advanceTo(250);
+        send(a, firing("Disk", 250));
+        advanceTo(265);
+        hold(a, "Disk", 250, 265);
+        for (int minute = 0; minute < 6; minute++) {
+            world.advance(60);
+            hold(a, "Disk", 250, 265);
+        }
+        assertThat(received).containsExactly("Disk 50", "Disk 50-150");
+    }
+
     @Test
     void aHeldAlertIsFirstNotifiedWhenItFiresAgain() {
         Member a = start("a");

@@ -1,6 +1,7 @@
 package tocsin.oncall.internal;
 
 import static tocsin.duration.internal.Instants.earlier;
+
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 

@@ -1,6 +1,7 @@
 package tocsin.pipeline.internal;
 
 import static tocsin.duration.internal.Instants.later;
+
 import tocsin.alert.Alert;
 import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
@@ -14,7 +15,6 @@ import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -13,13 +13,15 @@ import java.util.Optional;
 /// The replicated map `alert-holds`. The last write wins.
 public final class HoldSchema
         implements MapSchema<Fingerprint, HoldSchema.Hold>, Codec<HoldSchema.Hold> {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     /// An alert that has ended on the samples so far, and whose resolution waits for late ones.
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    public record Hold(Optional<Instant> end, Instant updatedAt, Instant writtenAt) {}
+    /// @param fromBacklog whether the incident was held from its arrival on
+    public record Hold(
+            Optional<Instant> end, Instant updatedAt, Instant writtenAt, boolean fromBacklog) {}
 
     @Override
     public String name() {
@@ -61,7 +63,10 @@ public final class HoldSchema
     public byte[] encode(Hold value) {
         FieldWriter out = new FieldWriter(VERSION).flag(value.end().isPresent());
         value.end().ifPresent(out::instant);
-        return out.instant(value.updatedAt()).instant(value.writtenAt()).bytes();
+        return out.instant(value.updatedAt())
+                .instant(value.writtenAt())
+                .flag(value.fromBacklog())
+                .bytes();
     }
 
     @Override
@@ -71,7 +76,8 @@ public final class HoldSchema
                 new Hold(
                         in.flag() ? Optional.of(in.instant()) : Optional.empty(),
                         in.instant(),
-                        in.instant());
+                        in.instant(),
+                        in.version() > 1 && in.flag());
         in.end();
         return value;
     }
