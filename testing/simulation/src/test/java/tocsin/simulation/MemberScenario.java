@@ -202,9 +202,18 @@ final class MemberScenario {
                 sender.send(scrape.at(), scrape.samples().subList(0, 2));
                 sender.send(scrape.at().plus(BATCHING), scrape.samples().subList(2, 5));
             }
+            sendUp(sender, senders.size());
             senders.add(sender);
         }
         return new TreeMap<>(Map.of(Instant.MIN, new ArrayList<>(workload.samples())));
+    }
+
+    /// As from Prometheus. It shows that a sender has caught up, even if its targets have gone.
+    private void sendUp(SimSender sender, int site) {
+        Labels up = Labels.of(Labels.METRIC_NAME, "up", "site", "s" + site);
+        for (Instant at = start; at.isBefore(end); at = at.plusSeconds(15)) {
+            sender.send(at, List.of(new Sample(up, at.toEpochMilli(), 1)));
+        }
     }
 
     private NavigableMap<Instant, List<Sample>> sendUntidy(Kind kind) {

@@ -38,10 +38,19 @@ final class MemberScenarioTest {
         assertPasses(SEED, faults);
     }
 
-    /// In these cases, a blip follows an incident, an inhibiting alert is held, and an incident
-    /// lies wholly in a backlog.
+    /// In these cases, a blip follows an incident, an inhibiting alert is held, an incident lies
+    /// wholly in a backlog, one from a backlog is held, a disk is lost just after an evaluation,
+    /// and a group moves before its last results do.
     @ParameterizedTest
-    @CsvSource({"NONE, 1", "NONE, 2", "PARTITION, 2", "LAG, 5"})
+    @CsvSource({
+        "NONE, 1",
+        "NONE, 2",
+        "PARTITION, 2",
+        "LAG, 5",
+        "LAG, 6",
+        "LOST_DISK, 9",
+        "JITTER, 8"
+    })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
         assertPasses(seed, faults);
@@ -53,16 +62,7 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    LAG             |  6 | MISSED_PAGE     | an incident from a backlog pages 148 s after the lag
-                    CRASHES_AND_LAG |  6 | MISSED_PAGE     | the same incident, with crashes
-                    LAG             |  7 | WRONG_RECORD    | recorded samples from a lag stay missing
-                    LAG             | 10 | LATE_RESOLUTION | an extra page on absence is held after the lag
-                    PARTITION       |  3 | LATE_RESOLUTION | a hold runs from the heal, into the next incident
-                    PARTITION       |  9 | LATE_RESOLUTION | likewise, after a shorter partition
-                    LOST_DISK       |  9 | WRONG_RECORD    | ALERTS lacks the last evaluation before the loss
                     STARVATION      |  1 | WRONG_RECORD    | a short stall splits a scrape, and is no backlog
-                    JITTER          |  8 | NEEDLESS_REWIND | jitter causes a rewind
-                    SLOW_CLOCK      |  8 | NEEDLESS_REWIND | a slow clock causes a rewind
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {

@@ -239,6 +239,11 @@ public final class RuleState implements Cloneable {
         return !slot.isAfter(storedThrough);
     }
 
+    /// The previous owner's last evaluation, if it handed the group over.
+    public Instant storedThrough() {
+        return storedThrough;
+    }
+
     /// Drops what only the group's owner keeps up to date.
     public void disown() {
         forgetSeries();

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.ownership;
 
+import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -77,10 +78,21 @@ public final class StateRecovery {
     }
 
     private boolean wasEvaluatedByLegacyMember(String key) {
+        return lastEvaluator(key).filter(member -> members.status(member).isEmpty()).isPresent();
+    }
+
+    /// Whether the member that ran the last evaluation has gone.
+    public boolean wasEvaluatedByLostMember() {
+        return lastEvaluator(stateKey())
+                .filter(member -> !members.live().contains(member))
+                .isPresent();
+    }
+
+    private Optional<String> lastEvaluator(String key) {
         return progress.of(key).stream()
                 .flatMap(mark -> mark.ticks().stream())
-                .limit(1)
-                .anyMatch(tick -> members.status(tick.member()).isEmpty());
+                .findFirst()
+                .map(RuleGroupMark.Tick::member);
     }
 
     /// Prepares the alert state for evaluation on this member.

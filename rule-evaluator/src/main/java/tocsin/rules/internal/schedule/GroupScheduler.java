@@ -248,14 +248,15 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
-        boolean stored = handedOver && group.isShared();
-        Instant storedThrough = stored ? recovery.lastEvaluation() : Instant.MIN;
-        group.rules().forEach(rule -> rule.state().storedThrough(storedThrough));
+        Instant storedThrough = handedOver ? recovery.lastEvaluation() : Instant.MIN;
+        group.rules().stream()
+                .filter(group::needsOwner)
+                .forEach(rule -> rule.state().storedThrough(storedThrough));
         List<Tick> missed =
                 planner.resume(
                         stateKey,
                         restoredTo,
-                        knowsSeries ? 0 : stored ? 1 : REWRITTEN,
+                        knowsSeries ? 0 : handedOver && group.isShared() ? 1 : REWRITTEN,
                         timer.lastSlot().orElseThrow().plus(interval));
         if (!missed.isEmpty()) {
             due.clear();
@@ -263,13 +264,16 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             catchingUp = true;
         }
         rewinder.acquired(group, handedOver);
+        if (!handedOver && recovery.wasEvaluatedByLostMember()) {
+            // Its last results may be on its disk only.
+            group.alertingRules().forEach(rule -> rewinder.rewind(rule, recovery.lastEvaluation()));
+        }
     }
 
     /// Writes no stale markers, because the new owner continues the series.
     @Override
     public void ownershipLost() {
         group.rules().stream().filter(group::needsOwner).forEach(rule -> rule.state().disown());
-
         knowsSeries &= !group.isShared();
         planner.reset();
         List<Tick> local =

@@ -27,7 +27,7 @@ final class Isolation {
     private final Consumer<Instant> onReached;
     private final Deadline rejoinWait;
     private Optional<Instant> majorityLostAt = Optional.empty();
-    private Optional<Instant> lastInMinority = Optional.empty();
+    private Optional<Instant> rejoinedAt = Optional.empty();
     private Optional<Instant> cutOffSince = Optional.empty();
     private Optional<Instant> resumesAt = Optional.empty();
     private Optional<Instant> alertStart = Optional.empty();
@@ -54,6 +54,7 @@ final class Isolation {
             resumesAt = Optional.empty();
             lost.ifPresent(at -> {
                 rejoinWait.restart();
+                rejoinedAt = Optional.of(now);
                 onReached.accept(
                         cutOffSince
                                 .filter(at::isAfter)
@@ -63,7 +64,6 @@ final class Isolation {
             cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());
             return;
         }
-        lastInMinority = Optional.of(now);
         majorityLostAt = Optional.of(lost.orElse(now));
         Instant received = arrivals.lastReceived();
         if (received.isBefore(majorityLostAt.get())
@@ -98,9 +98,9 @@ final class Isolation {
         return cutOffSince;
     }
 
-    Optional<Instant> lastInMinority() {
+    Optional<Instant> rejoinedAt() {
         update();
-        return lastInMinority;
+        return rejoinedAt;
     }
 
     /// Whether it has just regained the majority, so that its peers' samples are to come.

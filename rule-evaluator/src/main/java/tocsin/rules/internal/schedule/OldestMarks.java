@@ -1,6 +1,7 @@
 package tocsin.rules.internal.schedule;
 
 import static tocsin.duration.internal.Instants.earlier;
+
 import tocsin.rules.internal.group.Rule;
 
 import java.time.Instant;

@@ -80,9 +80,18 @@ final class RewindQueue {
         for (RuleIndex.Entry writer : index.writers(name)) {
             if (matters.test(writer)) {
                 range(series, writer.rule(), List.of())
+                        .filter(range -> !wasHandedOver(writer, range))
                         .ifPresent(range -> mark(writer, range.oldest(), range.newest()));
             }
         }
+    }
+
+    /// The results from which this member continues can arrive after the group itself.
+    private static boolean wasHandedOver(RuleIndex.Entry writer, Range range) {
+        return range.oldest() == range.newest()
+                && Instant.ofEpochMilli(range.oldest())
+                        .plus(writer.group().queryOffset())
+                        .equals(writer.rule().state().storedThrough());
     }
 
     /// The times of the series that a selector of a rule matches. A bare name stands for all its

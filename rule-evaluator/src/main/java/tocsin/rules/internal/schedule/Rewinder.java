@@ -1,6 +1,7 @@
 package tocsin.rules.internal.schedule;
 
 import static tocsin.duration.internal.Instants.earlier;
+
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
@@ -268,8 +269,8 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public Optional<Instant> lastInMinority() {
-        return isolation.lastInMinority();
+    public Optional<Instant> rejoinedAt() {
+        return isolation.rejoinedAt();
     }
 
     @Override

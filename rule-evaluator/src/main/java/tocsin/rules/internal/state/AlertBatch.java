@@ -1,6 +1,7 @@
 package tocsin.rules.internal.state;
 
 import static tocsin.duration.internal.Instants.earlier;
+
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertSink;

@@ -230,8 +230,9 @@ public final class AlertingRules {
             LateSamples late,
             OverdueInputs inputs,
             AlertBatch batch) {
+        // An alert that was held in shadow mode would be notified when its group goes live.
         Duration tolerance =
-                rule.expression() instanceof PushedExpression pushed
+                rule.expression() instanceof PushedExpression pushed && !batch.isShadow()
                         ? pushed.tolerance()
                         : Duration.ZERO;
         var situation =
@@ -241,7 +242,8 @@ public final class AlertingRules {
                         states.now(),
                         caughtUpAt,
                         tolerance,
-                        late.lastInMinority(),
+                        late.isInMajority(),
+                        late.rejoinedAt(),
                         rule.state().unconfirmedSince());
         return new Comparison(
                 ledger,

@@ -27,7 +27,6 @@ final class Comparison {
     private final Rule rule;
     private final Sender.Situation situation;
     private final Duration resendDelay;
-    private final LateSamples late;
     private final Set<Labels> overdue;
     private final AlertBatch batch;
     private final boolean superseded;
@@ -49,7 +48,6 @@ final class Comparison {
         this.rule = rule;
         this.situation = situation;
         this.resendDelay = resendDelay;
-        this.late = late;
         this.overdue = inputs.alerts();
         this.batch = batch;
         this.superseded = situation.occasion() != Sender.Occasion.REWIND && late.awaitsRewind(rule);
@@ -91,7 +89,10 @@ final class Comparison {
             }
             // A minority may lack samples. What the majority has seen of its alerts must stand.
             boolean provisional =
-                    !changed && entry.isOpen() && rule.readsPushedSamples() && !late.isInMajority();
+                    !changed
+                            && entry.isOpen()
+                            && rule.readsPushedSamples()
+                            && !situation.inMajority();
             if (changed || isDue(alert, entry, provisional)) {
                 AlertResult result = results.get(entry.id());
                 batch.add(

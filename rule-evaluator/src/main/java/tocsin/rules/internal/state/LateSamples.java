@@ -32,8 +32,8 @@ public interface LateSamples {
         return true;
     }
 
-    /// When this member last lacked a majority.
-    default Optional<Instant> lastInMinority() {
+    /// When this member last regained the majority.
+    default Optional<Instant> rejoinedAt() {
         return Optional.empty();
     }
 

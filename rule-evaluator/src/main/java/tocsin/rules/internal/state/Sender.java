@@ -1,5 +1,7 @@
 package tocsin.rules.internal.state;
 
+import static tocsin.duration.internal.Instants.later;
+
 import tocsin.rules.AlertState;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.LedgerEntry;
@@ -17,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Compares the fold's incidents of one alert with the ledger, and gives the difference. Nothing
 /// else decides what receivers get, and nothing here changes the fold.
@@ -61,8 +64,8 @@ final class Sender {
     /// @param caughtUpAt when a missed evaluation runs. The senders could not reach this member
     ///   before
     /// @param tolerance how long a resolution may be held
-    /// @param lastInMinority the tolerance does not run while this member may lack its peers'
-    ///   samples
+    /// @param inMajority whether this member reaches a majority, and so gets all samples
+    /// @param rejoinedAt when it last regained the majority
     /// @param unconfirmedSince later messages may have been lost with the previous owner
     record Situation(
             Occasion occasion,
@@ -70,7 +73,8 @@ final class Sender {
             Instant now,
             Optional<Instant> caughtUpAt,
             Duration tolerance,
-            Optional<Instant> lastInMinority,
+            boolean inMajority,
+            Optional<Instant> rejoinedAt,
             Instant unconfirmedSince) {}
 
     /// What to send for an entry.
@@ -98,7 +102,7 @@ final class Sender {
 
     private Sender(Fold fold, List<LedgerEntry> ledger, Input input, Situation situation) {
         this.fold = fold;
-        this.ledger = ledger;
+        this.ledger = new ArrayList<>(ledger);
         this.input = input;
         this.situation = situation;
         this.nextUpdate =
@@ -121,15 +125,11 @@ final class Sender {
     }
 
     private List<Message> compare() {
-        List<LedgerEntry> open = ledger.stream().filter(LedgerEntry::isOpen).toList();
-        // Both sides of a partition may have opened one. They are the same alert to the receivers.
-        open.stream()
-                .skip(1)
-                .forEach(twin -> change(Kind.NOTHING, twin, new Closed(twin.id(), false)));
         Optional<Instant> firedAt =
                 fold.state().orElse(null) instanceof AlertState.Firing firing
                         ? Optional.of(firing.firedAt())
                         : Optional.empty();
+        Optional<LedgerEntry> open = closeAllButOne(firedAt.isPresent());
         if (open.isEmpty()) {
             if (!ledger.isEmpty()
                     && (firedAt.isEmpty() || isUnconfirmed(ledger.getLast().updatedAt()))
@@ -152,12 +152,41 @@ final class Sender {
         } else if (firedAt.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
             if (!isQuiet()) {
-                refresh(open.getFirst(), new Open(), firedAt.get());
+                refresh(open.get(), new Open(), firedAt.get());
             }
-        } else if (!isAhead(open.getFirst())) {
-            end(open.getFirst());
+        } else if (!isAhead(open.get())) {
+            end(open.get());
         }
         return messages;
+    }
+
+    /// Both sides of a partition may have opened an entry, but to the receivers they are one alert.
+    /// So the first stays open that no resolved incident follows.
+    private Optional<LedgerEntry> closeAllButOne(boolean fires) {
+        Optional<LedgerEntry> kept = Optional.empty();
+        for (int i = 0; i < ledger.size(); i++) {
+            LedgerEntry entry = ledger.get(i);
+            if (!entry.isOpen()) {
+                continue;
+            }
+            Optional<LedgerEntry> next =
+                    ledger.stream().skip(i + 1L).filter(Sender::wasResolved).findFirst();
+            if (kept.isEmpty() && next.isEmpty()) {
+                kept = Optional.of(entry);
+            } else {
+                change(
+                        kept.isPresent() || fires ? Kind.NOTHING : Kind.RESOLVED,
+                        entry,
+                        new Closed(next.map(LedgerEntry::id).orElse(entry.id()), false));
+                ledger.set(i, messages.getLast().entry());
+            }
+        }
+        return kept;
+    }
+
+    /// An entry that only gave way to another has no length.
+    private static boolean wasResolved(LedgerEntry entry) {
+        return entry.status() instanceof Closed closed && closed.end().isAfter(entry.id());
     }
 
     private void open(Instant firedAt) {
@@ -165,14 +194,13 @@ final class Sender {
     }
 
     /// An incident that may have ended for lack of samples is treated as if it had been seen in
-    /// time: it is sent as firing, and stays one incident with those that follow. The next
-    /// comparison gives the hold its length, and sends it.
+    /// time: it is sent as firing, and stays one incident with those that follow.
     private void openAndHold(Span first, boolean fires) {
-        open(first.start());
-        if (!fires) {
-            Instant end = fold.ended().getLast().end();
-            change(Kind.NOTHING, messages.getLast().entry(), new Held(end, end));
-        }
+        Instant end = fold.ended().getLast().end();
+        add(
+                Kind.OPEN,
+                afterClosed(first.start()),
+                fires ? new Open() : hold(end, Optional.empty()).orElseThrow());
     }
 
     /// An incident whose resolution was sent stays closed, so the rest of it is a new one.
@@ -211,14 +239,13 @@ final class Sender {
         Instant end =
                 own.isEmpty() ? before.map(Held::end).orElse(situation.at()) : own.getLast().end();
         Optional<Held> hold = hold(end, before);
-        if (hold.isPresent()) {
-            sendMissed(Kind.OVERTAKEN);
-            refresh(entry, hold.get(), start);
-            return;
-        }
         if (own.isEmpty() && situation.occasion() == Occasion.REWIND) {
             // Without a length, it inhibits none of the incidents that the rewind has found.
             change(Kind.RESOLVED, entry, new Closed(entry.start().plusMillis(1), true));
+        } else if (hold.isPresent()) {
+            sendMissed(Kind.OVERTAKEN);
+            refresh(entry, hold.get(), start);
+            return;
         } else {
             change(
                     mayNotHavePaged(entry, end) ? Kind.MISSED : Kind.RESOLVED,
@@ -234,21 +261,29 @@ final class Sender {
             return Optional.empty();
         }
         Duration tolerance = situation.tolerance();
-        Instant longest = end.plus(RuleTiming.DEFAULT.isolationHold());
-        Instant until =
-                Collections.max(
-                        List.of(
-                                end.plus(tolerance),
-                                before.map(Held::until)
-                                        .orElse(situation.caughtUpAt().orElse(end).plus(tolerance)),
-                                situation
-                                        .lastInMinority()
-                                        .map(at ->
-                                                Collections.min(
-                                                        List.of(at.plus(tolerance), longest)))
-                                        .orElse(end)));
+        Instant until = later(end, toleranceFrom(before).orElse(end)).plus(tolerance);
+        Instant limit =
+                awaitsPeers() ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold())) : until;
         return Optional.of(new Held(end, until))
-                .filter(_ -> situation.at().isBefore(until) && tolerance.isPositive());
+                .filter(_ -> situation.at().isBefore(limit) && tolerance.isPositive());
+    }
+
+    /// If an incident ended while no member could evaluate it, its senders may have been shut out
+    /// too, so the tolerance runs from the return. Nothing renews a hold that has begun.
+    private Optional<Instant> toleranceFrom(Optional<Held> before) {
+        return before.isPresent()
+                ? before.map(held -> held.until().minus(situation.tolerance()))
+                        .filter(before.get().end()::isBefore)
+                : Stream.of(situation.caughtUpAt(), situation.rejoinedAt())
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder());
+    }
+
+    /// Whether peers may have samples that this member lacks.
+    private boolean awaitsPeers() {
+        Instant recently = situation.at().minus(RuleTiming.DEFAULT.rewinding().currentAge());
+        return !situation.inMajority()
+                || situation.rejoinedAt().filter(recently::isBefore).isPresent();
     }
 
     /// Whether the pipeline may have seen too little of an incident to notify it: its start may be

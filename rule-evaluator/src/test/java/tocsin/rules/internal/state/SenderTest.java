@@ -37,7 +37,7 @@ class SenderTest {
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | held   | COMPLETE   | MISSED 10 Closed
                     none    | 15-80 | closed | COMPLETE   | RESOLVED 10 Closed
-                    none    | 60-80 |        | OVERDUE    | OPEN 60 Open, NOTHING 60 Held
+                    none    | 60-80 |        | OVERDUE    | OPEN 60 Held
                     firing  | 60-80 |        | OVERDUE    | OPEN 60 Open
                     firing  | 30-40 |        | OVERDUE    | MISSED 30 Closed, OPEN 90 Open
                     """)
@@ -69,23 +69,108 @@ class SenderTest {
                                         },
                                         at(10)))
                         .toList();
-        var situation =
-                new Sender.Situation(
-                        Sender.Occasion.EVALUATION,
-                        at(100),
-                        at(100),
-                        Optional.empty(),
-                        Duration.ofSeconds(60),
-                        Optional.empty(),
-                        Instant.MAX);
+        var situation = at100(Sender.Occasion.EVALUATION, true, Optional.empty());
         assertThat(Sender.decide(new Sender.Fold(state, incidents), entries, input, situation))
-                .extracting(each ->
-                        each.kind()
-                                + " "
-                                + each.entry().start().getEpochSecond()
-                                + " "
-                                + each.entry().status().getClass().getSimpleName())
+                .extracting(SenderTest::describe)
                 .containsExactly(messages.split(", "));
+    }
+
+    private static String describe(Sender.Message message) {
+        return message.kind()
+                + " "
+                + message.entry().start().getEpochSecond()
+                + " "
+                + message.entry().status().getClass().getSimpleName();
+    }
+
+    private static Sender.Situation at100(
+            Sender.Occasion occasion, boolean inMajority, Optional<Instant> rejoinedAt) {
+        return new Sender.Situation(
+                occasion,
+                at(100),
+                at(100),
+                Optional.empty(),
+                Duration.ofSeconds(60),
+                inMajority,
+                rejoinedAt,
+                Instant.MAX);
+    }
+
+    /// A member opened the first entry just as it was cut off, so its peers never saw it.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | NOTHING 10 Closed, MISSED 60 Closed, OPEN 90 Open
+                    false | RESOLVED 10 Closed, RESOLVED 10 Closed, MISSED 60 Closed
+                    """)
+    void anEntryThatAResolvedIncidentFollowsStandsForNoLaterOne(boolean fires, String messages) {
+        var ledger =
+                List.of(
+                        LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10)),
+                        LedgerEntry.of(at(20), new LedgerEntry.Closed(at(50), false), at(50)));
+        var fold =
+                new Sender.Fold(
+                        Optional.<AlertState>of(
+                                        new AlertState.Firing(at(90), at(90), Optional.empty()))
+                                .filter(_ -> fires),
+                        List.of(new Span(at(60), at(70))));
+        var situation = at100(Sender.Occasion.EVALUATION, true, Optional.of(at(95)));
+        assertThat(Sender.decide(fold, ledger, Sender.Input.COMPLETE, situation))
+                .extracting(SenderTest::describe)
+                .containsExactly(messages.split(", "));
+    }
+
+    /// The incident ended at 30, and samples are overdue.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    30 |  90 | true  |    |
+                    30 |  90 | true  | 60 |
+                    30 |  90 | true  | 80 |  90
+                    30 |  90 | false |    |  90
+                    70 | 130 | true  |    |
+                    30 | 120 | true  |    | 120
+                       |     | true  | 60 | 120
+                    """)
+    void nothingRenewsAHoldButItDoesNotEndWithoutPeers(
+            Long heldEnd, Long heldUntil, boolean inMajority, Long rejoinedAt, Long until) {
+        LedgerEntry.Status before =
+                heldEnd == null
+                        ? new LedgerEntry.Open()
+                        : new LedgerEntry.Held(at(heldEnd), at(heldUntil));
+        var situation =
+                at100(
+                        Sender.Occasion.REWIND,
+                        inMajority,
+                        Optional.ofNullable(rejoinedAt).map(SenderTest::at));
+        assertThat(
+                        Sender.decide(
+                                new Sender.Fold(
+                                        Optional.empty(), List.of(new Span(at(10), at(30)))),
+                                List.of(LedgerEntry.of(at(10), before, at(10))),
+                                Sender.Input.OVERDUE,
+                                situation))
+                .extracting(message -> message.entry().status())
+                .containsExactly(
+                        until == null
+                                ? new LedgerEntry.Closed(at(30), false)
+                                : new LedgerEntry.Held(at(30), at(until)));
+    }
+
+    @Test
+    void anAlertThatNeverFiredIsNotHeld() {
+        assertThat(
+                        Sender.decide(
+                                new Sender.Fold(Optional.empty(), List.of()),
+                                List.of(LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10))),
+                                Sender.Input.OVERDUE,
+                                at100(Sender.Occasion.REWIND, true, Optional.empty())))
+                .extracting(SenderTest::describe)
+                .containsExactly("RESOLVED 10 Closed");
     }
 
     @Test
@@ -98,6 +183,7 @@ class SenderTest {
                         at(130),
                         Optional.of(at(130)),
                         Duration.ZERO,
+                        true,
                         Optional.empty(),
                         Instant.MAX);
         var pending = new Sender.Fold(Optional.of(new AlertState.Pending(at(90))), List.of());
