@@ -35,8 +35,21 @@ public final class AlertMerge {
                 .reduce((known, posted) ->
                         resolutionWins(known, posted, now)
                                 ? known
-                                : isNewOccurrence(known, posted) ? posted : onto(known, posted))
+                                : isNewOccurrence(known, posted)
+                                        ? posted
+                                        : onto(stillFiring(known, posted), posted))
                 .orElseThrow();
+    }
+
+    /// A version that a member has left behind expires, although others refresh the alert. That is
+    /// no resolution, whose end would count against that of a real one.
+    private static Alert stillFiring(Alert known, Alert posted) {
+        Instant then = posted.updatedAt();
+        return posted.isResolved(then)
+                        && known.isResolved(then)
+                        && !known.isResolved(known.updatedAt())
+                ? known.endingAt(then.plusMillis(1))
+                : known;
     }
 
     /// Whether `posted` is a later occurrence. Its writer must have seen a resolution in between,

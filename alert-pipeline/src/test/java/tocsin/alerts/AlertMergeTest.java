@@ -56,6 +56,14 @@ class AlertMergeTest {
         assertThat(merged.endsAt()).isEqualTo(END);
     }
 
+    /// The rule moved to another member, which held the resolution for five minutes.
+    @Test
+    void theExpiryOfAVersionThatWasLeftBehindIsNotTheEnd() {
+        Instant later = END.plus(Duration.ofMinutes(5));
+        assertThat(AlertMerge.of(List.of(fires(START, END), ended(later)), later).endsAt())
+                .isEqualTo(END);
+    }
+
     @Test
     void aNewOccurrenceWinsAgainstAResolution() {
         assertThat(mergesToResolved(ended(END), fires(END.plusSeconds(1), END.plusSeconds(1))))
