@@ -5,11 +5,6 @@ import tocsin.storage.codec.ProtoOut;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 
 /// Sends the samples of the [Pods] as an OpenTelemetry Collector does: cumulative, in protobuf,
 /// with several resources in a request, and from a queue that keeps them until they are accepted.
@@ -19,28 +14,23 @@ final class OtlpSender implements AutoCloseable {
             Map.of("Content-Type", "application/x-protobuf");
     private static final int CUMULATIVE = 2;
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final ExecutorService queue = Executors.newSingleThreadExecutor();
     private final Pods pods;
     private final Phases phases;
-    private final LoadBalancer balancer;
-    private final ScheduledFuture<?> exports;
+    private final ExportQueue queue;
     private long part;
 
     OtlpSender(Pods pods, Phases phases, LoadBalancer balancer) {
         this.pods = pods;
         this.phases = phases;
-        this.balancer = balancer;
-        exports =
-                timer.scheduleAtFixedRate(
-                        this::export, 0, pods.partLength().toNanos(), TimeUnit.NANOSECONDS);
+        this.queue = new ExportQueue(balancer);
+        queue.every(pods.partLength(), this::export);
     }
 
     private void export() {
         List<Sample> samples = pods.export(part++, phases.avoid(System.currentTimeMillis()));
         var request =
                 new LoadBalancer.Request(Pods.JOB, PATH, HEADERS, encode(samples), samples, 0);
-        queue.execute(() -> balancer.deliver(request));
+        queue.add(request);
     }
 
     private static byte[] encode(List<Sample> samples) {
@@ -77,8 +67,6 @@ final class OtlpSender implements AutoCloseable {
 
     @Override
     public void close() {
-        exports.cancel(false);
-        timer.close();
-        queue.shutdown();
+        queue.close();
     }
 }

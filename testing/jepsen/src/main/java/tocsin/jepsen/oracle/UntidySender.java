@@ -8,11 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /// Sends the series whose timestamps are not those of their arrival, by remote write. The oracle
@@ -30,21 +25,18 @@ final class UntidySender implements AutoCloseable {
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/x-protobuf", "Content-Encoding", "snappy");
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final ExecutorService queue = Executors.newSingleThreadExecutor();
     private final long started = System.currentTimeMillis();
     private final long step;
     private final Random random;
-    private final LoadBalancer balancer;
-    private final ScheduledFuture<?> exports;
+    private final ExportQueue queue;
     private long round;
     private long lastJittered;
 
     UntidySender(Duration interval, Random random, LoadBalancer balancer) {
         this.step = interval.toMillis();
         this.random = random;
-        this.balancer = balancer;
-        exports = timer.scheduleAtFixedRate(this::export, 0, step, TimeUnit.MILLISECONDS);
+        this.queue = new ExportQueue(balancer);
+        queue.every(interval, this::export);
     }
 
     private void export() {
@@ -84,13 +76,11 @@ final class UntidySender implements AutoCloseable {
         var request =
                 new LoadBalancer.Request(
                         JOB, "/api/v1/write", HEADERS, RemoteWrite.encode(samples), samples, now);
-        queue.execute(() -> balancer.deliver(request));
+        queue.add(request);
     }
 
     @Override
     public void close() {
-        exports.cancel(false);
-        timer.close();
-        queue.shutdown();
+        queue.close();
     }
 }
