@@ -32,8 +32,7 @@ import java.util.stream.Stream;
 final class RewindQueue {
     private final Map<String, GroupScheduler> groups;
     private final Consumer<Optional<Scope>> onMarked;
-    private final Map<Optional<Scope>, Map<String, Instant>> lanes = new LinkedHashMap<>();
-    private final Map<Optional<Scope>, OldestMarks> oldest = new HashMap<>();
+    private final Map<Optional<Scope>, Marks> lanes = new LinkedHashMap<>();
     private RuleIndex index = new RuleIndex(List.of());
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
 
@@ -43,6 +42,17 @@ final class RewindQueue {
 
     /// Those for samples that an owner which hands a group over may have got too late.
     private final RecentMarks newStandby;
+
+    /// The marks of one lane.
+    private static final class Marks {
+        private final Map<String, Instant> byRule = new LinkedHashMap<>();
+        private OldestMarks oldest = OldestMarks.NONE;
+
+        void add(Rule rule, Instant from) {
+            byRule.put(rule.key(), from);
+            oldest = oldest.with(OldestMarks.of(rule, from));
+        }
+    }
 
     /// @param groups a live view of the running groups
     RewindQueue(
@@ -176,8 +186,7 @@ final class RewindQueue {
                 standby.add(key, from);
                 newStandby.add(key, from);
             } else if (from.isBefore(waiting(lane).getOrDefault(key, Instant.MAX))) {
-                lanes.computeIfAbsent(lane, _ -> new LinkedHashMap<>()).put(key, from);
-                oldest.merge(lane, OldestMarks.of(entry.rule(), from), OldestMarks::with);
+                lanes.computeIfAbsent(lane, _ -> new Marks()).add(entry.rule(), from);
                 SeriesName output = entry.rule().output();
                 index.readers(entry.rule()).forEach(reader -> open.add(reader.entry()));
                 index.writers(output).stream()
@@ -191,7 +200,8 @@ final class RewindQueue {
     }
 
     private Map<String, Instant> waiting(Optional<Scope> lane) {
-        return lanes.getOrDefault(lane, Map.of());
+        Marks marks = lanes.get(lane);
+        return marks == null ? Map.of() : marks.byRule;
     }
 
     /// Marks the alerting rules of a group that this member has taken over.
@@ -209,11 +219,13 @@ final class RewindQueue {
     }
 
     boolean contains(String ruleKey) {
-        return lanes.values().stream().anyMatch(waiting -> waiting.containsKey(ruleKey));
+        return lanes.values().stream().anyMatch(marks -> marks.byRule.containsKey(ruleKey));
     }
 
     OldestMarks oldest() {
-        return oldest.values().stream().reduce(OldestMarks.NONE, OldestMarks::with);
+        return lanes.values().stream()
+                .map(marks -> marks.oldest)
+                .reduce(OldestMarks.NONE, OldestMarks::with);
     }
 
     /// The groups that have marked rules in a lane.
@@ -226,8 +238,9 @@ final class RewindQueue {
 
     /// Removes the marks of a lane, and returns them by rule key.
     Map<String, Instant> take(Optional<Scope> lane) {
-        oldest.remove(lane);
-        return Objects.requireNonNullElse(lanes.remove(lane), Map.of());
+        Map<String, Instant> taken = waiting(lane);
+        lanes.remove(lane);
+        return taken;
     }
 
     private GroupScheduler scheduler(RuleIndex.Entry entry) {
