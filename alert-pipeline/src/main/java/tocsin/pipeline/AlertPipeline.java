@@ -519,7 +519,7 @@ public final class AlertPipeline {
     ///
     /// @param ended each with the end that it would get
     public void hold(List<Alert> ended) {
-        ended.forEach(alert -> holds.hold(alert, alerts.get(alert.fingerprint())));
+        ended.forEach(backlog::hold);
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.

@@ -20,6 +20,7 @@ import tocsin.pipeline.internal.HoldSchema;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
+import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -116,9 +117,19 @@ final class MergeLawsTest {
                         new HoldSchema.Hold(
                                 Optional.of(time()).filter(_ -> random.nextBoolean()),
                                 time(),
-                                time());
+                                time(),
+                                random.nextBoolean());
         HoldSchema.Hold hold = holds.get();
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
+        byte[] version1 =
+                new FieldWriter(1)
+                        .flag(false)
+                        .instant(Instant.EPOCH)
+                        .instant(Instant.EPOCH)
+                        .bytes();
+        assertThat(schema.decode(version1))
+                .isEqualTo(
+                        new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, false));
         check(schema, () -> hold);
     }
 

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
@@ -232,6 +233,107 @@ final class MissedIncidentsTest {
         send(a, ended("Site", 0, 315));
         world.advance(600);
         assertThat(received).containsExactly("Site 0", "Site 0-315");
+    }
+
+    /// The source fired for lack of samples. A rewind shows that it ended early, or never fired.
+    @ParameterizedTest
+    @CsvSource({"1, false", "60, false", "60, true"})
+    void anIncidentThatAnExtraPageHasInhibitedIsNotifiedOnce(int realEnd, boolean held) {
+        Member a = start("a");
+        Member b = start("b");
+        hideAnIncident(a, b);
+        if (held) {
+            hold(a, "Site", 0, realEnd);
+            world.advance(30);
+        }
+        send(a, ended("Site", 0, realEnd));
+        for (int minute = 0; minute < 10; minute++) {
+            world.advance(60);
+            send(b, ended("Host", 50, 150));
+        }
+        assertThat(received)
+                .filteredOn(each -> each.startsWith("Host"))
+                .containsExactly("Host 50", "Host 50-150");
+    }
+
+    @Test
+    void oneThatTheCorrectedSourceStillCoversIsNot() {
+        Member a = start("a");
+        hideAnIncident(a, a);
+        send(a, ended("Site", 0, 160));
+        world.advance(600);
+        assertThat(received).containsExactly("Site 0", "Site 0-160");
+    }
+
+    /// The backlog of another sender came first.
+    @Test
+    void aMissedIncidentThatAnExtraPageHasInhibitedIsNotifiedToo() {
+        Member a = start("a");
+        start("b");
+        send(a, firing("Site", 0));
+        advanceTo(160);
+        missed(a, ended("Host", 50, 150));
+        advanceTo(200);
+        send(a, ended("Site", 0, 1));
+        for (int minute = 0; minute < 10; minute++) {
+            world.advance(60);
+            send(a, ended("Host", 50, 150));
+        }
+        assertThat(received)
+                .filteredOn(each -> each.startsWith("Host"))
+                .as("with a start that is a millisecond earlier")
+                .containsExactly("Host 49", "Host 49-150");
+    }
+
+    private void hideAnIncident(Member source, Member target) {
+        send(source, firing("Site", 0));
+        advanceTo(50);
+        send(target, firing("Host", 50));
+        advanceTo(150);
+        send(target, ended("Host", 50, 150));
+        advanceTo(200);
+    }
+
+    @Test
+    void anIncidentDuringAHoldIsNotNotifiedAgainWhenThatEnds() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(40);
+        hold(a, "Site", 0, 40);
+        send(a, firing("Host", 40));
+        advanceTo(100);
+        send(a, ended("Host", 40, 100));
+        advanceTo(200);
+        send(a, ended("Site", 0, 40));
+        world.advance(600);
+        assertThat(received).filteredOn("Host 40"::equals).hasSize(1);
+    }
+
+    @Test
+    void aTargetThatEndsJustAfterItWasFoundIsJudgedByItsPast() {
+        Member a = start("a");
+        advanceTo(200);
+        send(a, firing("Site", 150));
+        send(a, firing("Host", 50));
+        advanceTo(210);
+        missed(a, ended("Host", 50, 210));
+        world.advance(60);
+        assertThat(received).containsExactly("Site 150", "Host 50", "Host 50-210");
+    }
+
+    @Test
+    void anIncidentThatOneRouteGotBeforeItWasHeldGoesToTheOthers() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(200);
+        missed(a, ended("Disk", 0, 150));
+        world.advance(600);
+        assertThat(received)
+                .containsExactlyInAnyOrder(
+                        "chat Disk 0", "Disk 0", "chat Disk 0-150", "Disk 0-150");
     }
 
     @Test

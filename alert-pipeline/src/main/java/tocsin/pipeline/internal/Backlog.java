@@ -44,6 +44,7 @@ public final class Backlog implements AlertStore.Listener {
     private final BacklogTable table;
     private final DeliveryProgress progress;
     private final EndedSources endedSources = new EndedSources();
+    private final HiddenIncidents hidden;
     private final Gauge endedSourcesGauge;
 
     /// Alerts that changed in the last step; at most one for each entry.
@@ -89,6 +90,7 @@ public final class Backlog implements AlertStore.Listener {
         this.parts = parts;
         this.table = parts.table();
         this.progress = new DeliveryProgress(parts.notifications(), parts.routing(), parts.loop());
+        this.hidden = new HiddenIncidents(parts, this::pastWith);
         this.endedSourcesGauge =
                 Gauge.builder()
                         .name("tocsin_missed_incidents_ended_sources")
@@ -122,17 +124,30 @@ public final class Backlog implements AlertStore.Listener {
         return admit(alerts, false);
     }
 
+    /// Holds an alert of a rule, given with the end that it would get.
+    public void hold(Alert ended) {
+        hidden.ends(ended);
+        parts.holds().hold(ended, parts.alerts().get(ended.fingerprint()));
+    }
+
     private Admitted admit(List<Alert> alerts, boolean missed) {
         var passed = new ArrayList<Alert>(alerts.size());
         var writes = new ArrayList<CompletableFuture<Void>>(0);
         Consumer<BacklogEntry> write = entry -> writes.add(table.put(entry));
         for (Alert each : alerts) {
+            if (each.isResolved(each.updatedAt())) {
+                hidden.ends(each);
+            }
             Alert alert = missed ? ended(each) : each;
+            boolean endsAtOnce = missed && couldOutlastInhibitor(alert);
+            if (endsAtOnce) {
+                hidden.unnotified(alert.fingerprint());
+            }
             Optional<BacklogEntry> known = table.of(alert);
             boolean taken =
                     known.isPresent()
                             ? update(known.get(), alert, write)
-                            : add(alert, missed && !couldOutlastInhibitor(alert), write);
+                            : add(alert, missed && !endsAtOnce, write);
             if (!taken) {
                 passed.add(alert);
             }
@@ -141,12 +156,14 @@ public final class Backlog implements AlertStore.Listener {
                 passed, CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
     }
 
-    /// Whether an incident is stored as firing, and would stay so while it waits for sources. It is
-    /// resolved at once instead, because the end of its inhibitor would have it notified.
+    /// Whether an incident that nobody has got is stored as firing, and would stay so while it
+    /// waits for sources. The end of its inhibitor would have it notified, so it is resolved at
+    /// once, and judged afterwards.
     private boolean couldOutlastInhibitor(Alert incident) {
         return isStoredAsFiring(BacklogEntry.Key.of(incident))
                 && !isHeld(incident.fingerprint())
-                && parts.routing().get().canBeInhibited(incident);
+                && parts.routing().get().canBeInhibited(incident)
+                && !progress.isOpen(incident);
     }
 
     private boolean isHeld(Fingerprint alert) {
@@ -335,16 +352,22 @@ public final class Backlog implements AlertStore.Listener {
 
     private PastMuting past() {
         if (pastOfStep == null) {
-            BacklogRouting routing = parts.routing().get();
-            pastOfStep =
-                    new PastMuting(
-                            routing.inhibitRules(),
-                            routing.timeIntervals(),
-                            parts.silences().all(),
-                            parts.dispatcher(),
-                            this::forEachLifetime);
+            pastOfStep = pastWith(List.of());
         }
         return pastOfStep;
+    }
+
+    private PastMuting pastWith(List<Lifetime> further) {
+        BacklogRouting routing = parts.routing().get();
+        return new PastMuting(
+                routing.inhibitRules(),
+                routing.timeIntervals(),
+                parts.silences().all(),
+                parts.dispatcher(),
+                each -> {
+                    forEachLifetime(each);
+                    further.forEach(each);
+                });
     }
 
     private void forEachLifetime(Consumer<Lifetime> each) {

@@ -126,16 +126,19 @@ final class BacklogSequencer {
 
     private void judge(BacklogEntry waiting, PastMuting past) {
         List<Route> routes = parts.routing().get().routes(waiting.alert());
-        var skips = new HashMap<String, Skip>();
-        for (Route route : routes) {
-            past.skip(waiting.alert(), route).ifPresent(skip -> skips.put(route.id(), skip));
-        }
+        Map<String, Skip> skips = new HashMap<>(past.skips(waiting.alert(), routes));
         Optional<Alert> stored = stored(waiting);
         Optional<Alert> same =
                 stored.filter(alert -> BacklogEntry.Key.of(alert).equals(waiting.key()));
-        if (same.filter(alert -> isResolvedBySender(alert) || progress.isOpen(alert)).isPresent()) {
-            // An earlier owner of the rule saw it begin, so only its end can be missing. The entry
-            // stays firing, so that it does not count as missed.
+        List<Route> open =
+                routes.stream()
+                        .filter(route -> same.isPresent() && progress.isOpen(same.get(), route))
+                        .toList();
+        open.forEach(route -> skips.remove(route.id()));
+        if (same.filter(BacklogSequencer::isResolvedBySender).isPresent()
+                || (!open.isEmpty() && open.size() + skips.size() == routes.size())) {
+            // It was notified as it began, so only its end can be missing. The entry stays firing,
+            // so that it does not count as missed.
             store(waiting, waiting.alert());
             finish(waiting.with(waiting.alert().endingAt(now().plus(TIMING.expiry()))));
         } else if (skips.size() == routes.size()) {
@@ -191,7 +194,9 @@ final class BacklogSequencer {
         Optional<Alert> same =
                 stored.filter(alert -> BacklogEntry.Key.of(alert).equals(incident.key()));
         boolean timedOut = waited.compareTo(TIMING.deliveryTimeout()) >= 0;
-        if (same.filter(BacklogSequencer::isResolvedBySender).isPresent()) {
+        if (same.filter(BacklogSequencer::isResolvedBySender)
+                .filter(alert -> !alert.updatedAt().isBefore(incident.since()))
+                .isPresent()) {
             finish(incident);
             table.count(Outcome.NOTIFIED);
         } else if (same.isEmpty()

@@ -7,6 +7,7 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Notifications;
 import tocsin.outbox.Letter;
+import tocsin.routing.Route;
 
 import java.time.Instant;
 import java.util.Optional;
@@ -19,6 +20,11 @@ record DeliveryProgress(
     /// Whether an integration has seen the alert firing and not resolved, or is about to.
     boolean isOpen(Alert alert) {
         return keys(alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
+    }
+
+    /// Like [#isOpen(Alert)], for one route.
+    boolean isOpen(Alert alert, Route route) {
+        return routing.get().keys(route, alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
     }
 
     /// Like [#isOpen(Alert)], but without the integrations that keep failing.

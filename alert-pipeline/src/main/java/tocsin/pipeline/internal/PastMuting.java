@@ -61,8 +61,16 @@ final class PastMuting {
         this.alerts = alerts;
     }
 
-    /// Why a route would not have notified an incident; empty if it would have.
-    Optional<Skip> skip(Alert incident, Route route) {
+    /// By route ID, why routes would not have notified an incident.
+    Map<String, Skip> skips(Alert incident, List<Route> routes) {
+        var skips = new HashMap<String, Skip>();
+        for (Route route : routes) {
+            skip(incident, route).ifPresent(skip -> skips.put(route.id(), skip));
+        }
+        return skips;
+    }
+
+    private Optional<Skip> skip(Alert incident, Route route) {
         Instant at = firstFlush(incident, route);
         if (incident.isResolved(at)) {
             return Optional.of(TOO_SHORT);
