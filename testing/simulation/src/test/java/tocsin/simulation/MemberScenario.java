@@ -45,6 +45,7 @@ final class MemberScenario {
     /// As from Prometheus, the rest of a scrape follows this much later.
     private static final Duration BATCHING = Duration.ofSeconds(5);
 
+    private static final Duration MAX_SETTLE = Duration.ofSeconds(15);
     private static final Duration AFTERWARDS = Duration.ofSeconds(40);
 
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
@@ -167,7 +168,11 @@ final class MemberScenario {
                         visible,
                         loaded,
                         end.plus(CALM));
-        Duration settle = faults.untidy.map(kind -> kind.settle).orElse(BATCHING);
+        // The stalls that a starved member causes recur, and so raise the settle time.
+        Duration settle =
+                faults.untidy
+                        .map(kind -> kind.settle)
+                        .orElse(faults == Faults.STARVATION ? MAX_SETTLE : BATCHING);
         List<Judge.Violation> violations =
                 new ArrayList<>(
                         new Judge(oracle.incidents, disturbances, received, settle, TOLERANCE, end)
