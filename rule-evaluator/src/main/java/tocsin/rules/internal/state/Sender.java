@@ -222,8 +222,17 @@ final class Sender {
                 && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
             repeat(Kind.OPEN, entry);
         } else {
-            change(Kind.OPEN, known, status);
+            change(
+                    Kind.OPEN,
+                    wentOnWhileHeld(entry, status) ? known.resumedAt(situation.now()) : known,
+                    status);
         }
+    }
+
+    private boolean wentOnWhileHeld(LedgerEntry entry, Status next) {
+        return (situation.occasion() == Occasion.REWIND || input == Input.SUPERSEDED)
+                && entry.status() instanceof Held held
+                && !(next instanceof Held still && !still.end().isAfter(held.end()));
     }
 
     private LedgerEntry withStart(LedgerEntry entry, Instant foldStart) {
@@ -290,10 +299,16 @@ final class Sender {
     /// lost, it was held while it fired, or it was sent for less than half of its length.
     private boolean mayNotHavePaged(LedgerEntry entry, Instant end) {
         Duration half = Duration.between(entry.start(), end).dividedBy(2);
+        boolean sentLate =
+                entry.fromBacklog()
+                        || entry.start().isBefore(entry.id())
+                        || entry.openedAt()
+                                .isAfter(
+                                        entry.id()
+                                                .plus(RuleTiming.DEFAULT.rewinding().currentAge()));
         return isUnconfirmed(entry.id())
                 || (entry.status() instanceof Held held && held.end().isBefore(end))
-                || ((entry.fromBacklog() || entry.start().isBefore(entry.id()))
-                        && entry.openedAt().isAfter(end.minus(half)));
+                || (sentLate && entry.openedAt().isAfter(end.minus(half)));
     }
 
     private void sendMissed(Kind kind) {

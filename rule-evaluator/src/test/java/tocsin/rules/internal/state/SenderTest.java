@@ -161,6 +161,32 @@ class SenderTest {
                                 : new LedgerEntry.Held(at(30), at(until)));
     }
 
+    /// A flush during the hold left it out, and it may end before the next one.
+    @ParameterizedTest
+    @CsvSource({"REWIND, MISSED", "EVALUATION, RESOLVED"})
+    void anIncidentThatWentOnWhileItWasHeldIsSentWhole(
+            Sender.Occasion resumedBy, Sender.Kind kind) {
+        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(at(50), at(110)), at(10));
+        var firing = new AlertState.Firing(at(10), at(10), Optional.empty());
+        LedgerEntry resumed =
+                Sender.decide(
+                                new Sender.Fold(Optional.of(firing), List.of()),
+                                List.of(held),
+                                Sender.Input.COMPLETE,
+                                at100(resumedBy, true, Optional.empty()))
+                        .getFirst()
+                        .entry();
+        assertThat(
+                        Sender.decide(
+                                new Sender.Fold(
+                                        Optional.empty(), List.of(new Span(at(10), at(100)))),
+                                List.of(resumed),
+                                Sender.Input.COMPLETE,
+                                at100(Sender.Occasion.EVALUATION, true, Optional.empty())))
+                .extracting(Sender.Message::kind)
+                .containsExactly(kind);
+    }
+
     @Test
     void anAlertThatNeverFiredIsNotHeld() {
         assertThat(
