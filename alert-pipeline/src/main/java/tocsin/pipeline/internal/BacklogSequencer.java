@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 ///   If no route would have notified it, it is stored as resolved and is done.
 /// - Otherwise it is stored as firing. When that is delivered, it is stored as resolved and is
 ///   done.
+/// - An incident from [HiddenIncidents] has been judged, and starts with that step.
 /// - A waiting alert that still fires is stored when its turn comes. After `maxHold` it is stored
 ///   anyway, and the incidents before it are coalesced.
 ///

@@ -39,8 +39,8 @@ final class MemberScenarioTest {
     }
 
     /// In these cases, a blip follows an incident, an inhibiting alert is held, an incident lies
-    /// wholly in a backlog, one from a backlog is held, a disk is lost just after an evaluation,
-    /// and a group moves before its last results do.
+    /// wholly in a backlog, one from a backlog is held, an extra page inhibits one, a disk is lost
+    /// just after an evaluation, and a group moves before its last results do.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -48,6 +48,7 @@ final class MemberScenarioTest {
         "PARTITION, 2",
         "LAG, 5",
         "LAG, 6",
+        "LAG, 47",
         "LOST_DISK, 9",
         "JITTER, 8"
     })
@@ -62,7 +63,12 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    STARVATION      |  1 | WRONG_RECORD    | a short stall splits a scrape, and is no backlog
+                    LAG             | 14 | MISSED_PAGE      | an extra page inhibits an alert until a real one does
+                    LAG             | 36 | MISSED_PAGE      | an alert is inhibited by the time its backlog arrives
+                    CRASHES_AND_LAG | 29 | EARLY_RESOLUTION | nothing shows that an irregular series is overdue
+                    PARTITION       | 26 | EARLY_RESOLUTION | each side of a partition lacks some samples
+                    STARVATION      | 21 | WRONG_RECORD     | a starved member misses a correction of ALERTS
+                    CLOCK_SKEW      | 26 | WRONG_RECORD     | a step of a clock splits a scrape
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
