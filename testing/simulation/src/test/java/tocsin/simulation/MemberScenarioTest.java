@@ -68,6 +68,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_LAG | 29 | EARLY_RESOLUTION | nothing shows that an irregular series is overdue
                     PARTITION       | 26 | EARLY_RESOLUTION | each side of a partition lacks some samples
                     STARVATION      | 21 | WRONG_RECORD     | a starved member misses a correction of ALERTS
+                    STARVATION      | 36 | WRONG_RECORD     | likewise, of a pending alert
                     CLOCK_SKEW      | 26 | WRONG_RECORD     | a step of a clock splits a scrape
                     """)
     @Tag("soak")

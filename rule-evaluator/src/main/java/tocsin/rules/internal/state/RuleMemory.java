@@ -30,7 +30,7 @@ public final class RuleMemory {
     private static final long TIMELINE_BYTES = 400;
 
     private static final long EPISODE_BYTES = 100;
-    private static final String TIMELINES = "alert timelines";
+    static final String TIMELINES = "alert timelines";
 
     /// A recorded sample with its label set, in the result and the write batch.
     private static final int SAMPLE_BYTES = 250;
@@ -157,9 +157,17 @@ public final class RuleMemory {
         return fits;
     }
 
-    private boolean fits(String rule, long bytes, Admission admission) {
+    boolean fits(String rule, long bytes, Admission admission) {
         boolean small = state.usedBy(rule) + bytes <= state.limit() / SMALL_RULE_DIVISOR;
-        return state.fits(rule, bytes, small ? Admission.ESSENTIAL : admission);
+        return state.fits(rule, bytes, small ? Admission.ESSENTIAL : admission)
+                || (small && fitsWithoutTimelines(bytes));
+    }
+
+    /// Timelines and ledger entries follow the alerts that were admitted, and cannot be refused. So
+    /// they can take the pool past its limit, and past the headroom that small rules need.
+    private boolean fitsWithoutTimelines(long bytes) {
+        long alerts = state.used() - state.usedBy(TIMELINES) + bytes;
+        return state.used() > state.limit() && alerts <= state.limit() + state.limit() / 5;
     }
 
     private void added(RuleAlert alert) {
