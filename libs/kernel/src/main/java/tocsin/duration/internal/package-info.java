@@ -1,4 +1,4 @@
-/// Helpers for times. Not part of the public API.
+/// Helpers for times. This package is not API.
 @NullMarked
 package tocsin.duration.internal;
 
