@@ -33,6 +33,7 @@ final class ReplicationLog {
     private final ReplicationMetrics metrics;
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final Map<String, Follower> followers = new HashMap<>();
+    private final RecentCorrections corrections = new RecentCorrections();
     private boolean closed;
     private long end;
     private long bytes;
@@ -115,6 +116,10 @@ final class ReplicationLog {
         try {
             long first = end;
             for (Change change : changes) {
+                // Alone, this member may lack samples, and its results must not replace others.
+                if (!followers.isEmpty()) {
+                    corrections.observe(end, change);
+                }
                 entries.put(end++, new Entry(change, urgent, scheduler.monotonicNanos()));
                 bytes += change.bytes();
             }
@@ -198,7 +203,13 @@ final class ReplicationLog {
                     poll.follower(), new Follower(position, position, scheduler.monotonicNanos()));
             acknowledged.signalAll();
             return new Changes(
-                    streamId, true, position, 0, arrivals.cursor(), List.of(), arrivals.sources());
+                    streamId,
+                    true,
+                    position,
+                    0,
+                    arrivals.cursor(),
+                    corrections.missedBy(poll.follower(), position),
+                    arrivals.sources());
         } finally {
             lock.unlock();
         }
@@ -223,6 +234,7 @@ final class ReplicationLog {
 
     private void acknowledge(Poll poll, Follower before) {
         long now = scheduler.monotonicNanos();
+        corrections.acknowledge(poll.follower(), poll.position());
         if (poll.position() > before.position()) {
             for (Entry entry : entries.subMap(before.position(), poll.position()).values()) {
                 if (entry.urgent()) {

@@ -93,6 +93,11 @@ public final class WalRecords {
                 .raw(samples.array(), 0, samples.size());
     }
 
+    /// Whether a record comes from [#replacing].
+    public static boolean isReplacing(byte[] record) {
+        return record.length > 0 && record[0] == REPLACING;
+    }
+
     /// Reads a record's type.
     ///
     /// @throws NewerVersionException if a later release added the type

@@ -95,6 +95,20 @@ final class ReplicatedResultsTest {
     }
 
     @Test
+    void aReturningMemberGetsTheCorrectionsOfAlertsThatItMissed() throws Exception {
+        cluster.start("c");
+        results("a").append(one(ALERTS, 1));
+        cluster.awaitContents(contents(ALERTS, 1));
+        cluster.stop("b");
+        results("a").replace(one(ALERTS, 2));
+        cluster.awaitContents(contents(ALERTS, 2));
+
+        cluster.start("b");
+
+        cluster.awaitContents(contents(ALERTS, 2));
+    }
+
+    @Test
     void aNewMemberCopiesCorrectedResultsAndItsOwnWin() throws Exception {
         cluster.wipe("b");
         results("a").append(one(RECORDED, 1));
