@@ -33,13 +33,14 @@ final class SeriesLag {
         return 0;
     }
 
-    /// The lower median of the times between the samples.
+    /// The lower quartile of the times between the samples. The median would double once half of
+    /// them span a missing sample.
     private static long interval(SampleBuffer samples) {
         long[] gaps =
                 IntStream.range(1, samples.size())
                         .mapToLong(i -> samples.timestamp(i) - samples.timestamp(i - 1))
                         .sorted()
                         .toArray();
-        return gaps[(gaps.length - 1) / 2];
+        return gaps[(gaps.length - 1) / 4];
     }
 }
