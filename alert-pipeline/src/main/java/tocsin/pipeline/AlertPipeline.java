@@ -52,8 +52,10 @@ import tocsin.pipeline.internal.Backlog;
 import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.Holds;
+import tocsin.pipeline.internal.MuteExemptions;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -102,6 +104,7 @@ public final class AlertPipeline {
     private final BacklogTable missed;
     private final Backlog backlog;
     private final Holds holds;
+    private final MuteExemptions exemptions;
     private final IsolationHold isolation;
     private final History history;
     private final Recorder recorder;
@@ -180,6 +183,9 @@ public final class AlertPipeline {
                         settings.alerts().memory(),
                         registry);
         this.holds = new Holds(parts.replication().open(new HoldSchema(), loop), loop::now);
+        this.exemptions =
+                new MuteExemptions(
+                        parts.replication().open(new ExemptionSchema(), loop), loop::now);
         this.isolation =
                 new IsolationHold(
                         loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
@@ -283,6 +289,7 @@ public final class AlertPipeline {
                         duty,
                         missed,
                         holds,
+                        exemptions,
                         alerts,
                         (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),
                         silences,
@@ -414,9 +421,13 @@ public final class AlertPipeline {
                                         calendar.activeTimes(),
                                         calendar.muteTimes(),
                                         silencing())
+                                .map(exemptions::bypassing)
                                 .map(missed::judging)
                                 .toList(),
-                        alert -> holds.withholds(alert) && !missed.isMissed(alert));
+                        alert ->
+                                holds.isHeld(alert)
+                                        && !missed.isMissed(alert)
+                                        && !exemptions.covers(alert));
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 
@@ -515,11 +526,18 @@ public final class AlertPipeline {
 
     /// Announces that rules keep these alerts firing only because late samples may come. Until a
     /// later version fires, they inhibit nothing, and cause no first notification or escalation
-    /// step. One that the pipeline has not had before is from a backlog, and is notified.
+    /// step.
     ///
     /// @param ended each with the end that it would get
     public void hold(List<Alert> ended) {
         ended.forEach(backlog::hold);
+    }
+
+    /// Announces that these alerts, which fire or are held, have fired at times when rules did not
+    /// send them as firing. Each goes to the routes that would have notified it since its start,
+    /// even if it is muted or held now.
+    public void foundLate(List<Alert> open) {
+        open.forEach(backlog::foundLate);
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.

@@ -16,11 +16,11 @@ import tocsin.notify.Muting;
 import tocsin.outbox.Place;
 import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -112,25 +112,19 @@ final class MergeLawsTest {
     @Test
     void holds() {
         var schema = new HoldSchema();
-        Supplier<HoldSchema.Hold> holds =
-                () ->
-                        new HoldSchema.Hold(
-                                Optional.of(time()).filter(_ -> random.nextBoolean()),
-                                time(),
-                                time(),
-                                random.nextBoolean());
-        HoldSchema.Hold hold = holds.get();
+        var hold =
+                new HoldSchema.Hold(
+                        Optional.of(time()).filter(_ -> random.nextBoolean()), time(), time());
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
-        byte[] version1 =
-                new FieldWriter(1)
-                        .flag(false)
-                        .instant(Instant.EPOCH)
-                        .instant(Instant.EPOCH)
-                        .bytes();
-        assertThat(schema.decode(version1))
-                .isEqualTo(
-                        new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, false));
         check(schema, () -> hold);
+    }
+
+    @Test
+    void exemptions() {
+        var schema = new ExemptionSchema();
+        var exemption = new ExemptionSchema.Exemption(time(), List.of(member(), member()), time());
+        assertThat(schema.decode(schema.encode(exemption))).isEqualTo(exemption);
+        check(schema, () -> exemption);
     }
 
     @Test

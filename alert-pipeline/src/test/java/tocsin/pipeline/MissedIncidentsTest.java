@@ -532,6 +532,7 @@ final class MissedIncidentsTest {
         Member a = start("a");
         Member b = start("b");
         advanceTo(200);
+        foundLate(a, "Site", 50);
         hold(a, "Site", 50, 150);
         send(b, firing("Host", 200));
         hold(a, "Site", 50, 150);
@@ -546,6 +547,7 @@ final class MissedIncidentsTest {
     void aBlipAfterSuchAnIncidentIsHeldAsUsual() {
         Member a = start("a");
         advanceTo(200);
+        foundLate(a, "Disk", 50);
         hold(a, "Disk", 50, 150);
         advanceTo(235);
         missed(a, ended("Disk", 50, 150));
@@ -585,6 +587,114 @@ final class MissedIncidentsTest {
         missed(a, ended(name, 0, 150));
         world.advance(60);
         assertThat(received).containsExactly(name + " 0", name + " 0-150");
+    }
+
+    @Test
+    void aHeldIncidentFromABacklogThatWasTooShortIsNotNotified() {
+        Member a = start("a");
+        advanceTo(200);
+
+        foundLate(a, "Disk", 140);
+        hold(a, "Disk", 140, 150);
+        world.advance(100);
+
+        assertThat(received).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150, 1, Host 50", "150, 3, Host 50", "60, 3, ''"})
+    void anAlertThatIsInhibitedWhenItIsFoundIsJudgedByItsPast(int source, int size, String page) {
+        List<Member> members = IntStream.range(0, size).mapToObj(i -> start("m" + i)).toList();
+        advanceTo(200);
+
+        foundLate(members.getLast(), "Host", 50);
+        for (int minute = 0; minute < 10; minute++) {
+            send(members.getFirst(), firing("Site", source));
+            send(members.getLast(), firing("Host", 50));
+            world.advance(10);
+            assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(page);
+            world.advance(50);
+        }
+    }
+
+    @Test
+    void oneThatWaitsForItsEarlierIncidentsIsJudgedAfterThem() {
+        Member a = start("a");
+        advanceTo(300);
+
+        send(a, firing("Site", 250));
+        missed(a, ended("Host", 50, 90));
+        foundLate(a, "Host", 150);
+        send(a, firing("Host", 150));
+        world.advance(15);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-90", "Host 150");
+    }
+
+    /// The second source is real, and begins at 150.
+    @ParameterizedTest
+    @CsvSource({"1, false, Host 50", "1, true, Host 50", "160, false, ''"})
+    void anAlertThatAnExtraPageInhibitedUntilARealOneDidIsNotified(
+            int realEnd, boolean held, String page) {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        send(b, firing("Host", 50));
+        advanceTo(150);
+        send(a, firing("Site", 150).labelled(labels("Site").with("instance", "2")));
+        advanceTo(180);
+        if (held) {
+            hold(b, "Host", 50, 180);
+        }
+        advanceTo(200);
+
+        send(a, ended("Site", 0, realEnd));
+        world.advance(10);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(page);
+    }
+
+    @Test
+    void aRouteThatMutedAllOfAnIncidentStillDoes() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        advanceTo(200);
+
+        foundLate(a, "Host", 50);
+        send(a, firing("Site", 70));
+        send(a, firing("Host", 50));
+        world.advance(100);
+
+        assertThat(pagesOf("Host")).containsExactly("chat Host 50");
+    }
+
+    @Test
+    void theNextIncidentOfTheAlertIsMutedAsUsual() {
+        route =
+                World.groupedByName(
+                        Optional.empty(), Optional.of(Duration.ofSeconds(5)), Optional.empty());
+        Member a = start("a");
+        advanceTo(200);
+        foundLate(a, "Host", 50);
+        send(a, firing("Site", 150));
+        send(a, firing("Host", 50));
+        advanceTo(210);
+        send(a, ended("Host", 50, 210));
+        advanceTo(220);
+
+        send(a, firing("Host", 220));
+        world.advance(100);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-210");
+    }
+
+    private List<String> pagesOf(String name) {
+        return received.stream().filter(each -> each.contains(name)).toList();
+    }
+
+    private void foundLate(Member member, String name, long start) {
+        member.pipeline.foundLate(List.of(firing(name, start)));
     }
 
     private void hold(Member member, String name, long start, long end) {

@@ -44,4 +44,8 @@ public interface AlertSink {
     /// get them as firing, with the same update time. Their resolution waits for late samples. Each
     /// has the end that it would get. By default, this is ignored. Does not block.
     default void held(List<Alert> alerts) {}
+
+    /// Announces that these alerts, which [#accept] is about to get as firing, have fired at times
+    /// when it did not get them, or they were held. By default, this is ignored. Does not block.
+    default void foundLate(List<Alert> alerts) {}
 }

@@ -128,6 +128,7 @@ class InvariantsTest {
         trial.assertNothingEndsEarly();
         trial.assertPagesAreThoseOfTheOracle();
         assertThat(trial.members.get("a").metric("tocsin_rule_rewinds")).isZero();
+        assertThat(trial.cluster.foundLate).isEmpty();
         assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds"))
                 .isBetween((double) trial.settle.toSeconds(), trial.settle.toSeconds() + 1.0);
     }

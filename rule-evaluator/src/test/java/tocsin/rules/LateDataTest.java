@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.rules.Pager.Page;
 import tocsin.rules.RuleGroupView.LateAlert;
@@ -288,6 +289,28 @@ class LateDataTest {
         cluster.sent.clear();
         passUntil(194);
         assertThat(cluster.sent).extracting(alert -> time(alert.startsAt())).containsExactly("0");
+        assertThat(cluster.foundLate).hasSize(backlog ? 1 : 0);
+    }
+
+    @Test
+    void anAlertThatBeganInABacklogIsAnnouncedOnceAndAPunctualOneIsNot() {
+        cluster.scrape(LOAD, high(150, NEVER), stall(120, 330));
+        cluster.scrape(LOAD.with("host", "b"), high(150, NEVER), PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        passUntil(600);
+        assertThat(cluster.foundLate)
+                .extracting(Alert::labels)
+                .containsExactly(Labels.of("alertname", "High", "host", "a"));
+    }
+
+    /// Two of three gaps span a lost sample, as on one side of a partition.
+    @Test
+    void aSeriesThatOftenLacksSamplesIsStillOverdue() {
+        cluster.scrape(
+                LOAD, _ -> 1, second -> List.of(30L, 60L).contains(second % 75) ? NEVER : second);
+        load("{alert: High, expr: 'last_over_time(load[15s]) == 1'}");
+        passUntil(900);
+        assertThat(pages()).containsExactly("0-");
     }
 
     @Test

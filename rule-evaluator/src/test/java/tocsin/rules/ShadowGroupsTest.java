@@ -79,6 +79,21 @@ class ShadowGroupsTest {
     }
 
     @Test
+    void anIncidentThatEndedInShadowModeForLackOfSamplesIsNotSentEither() {
+        TestCluster.Member member = cluster.start("a");
+        cluster.scrape(NODE, _ -> 0, second -> second < 100 ? second : 10_000);
+        load(member, "1m", true);
+        cluster.pass(120);
+        assertThat(state(member)).isInstanceOf(AlertState.Firing.class);
+        cluster.pass(320);
+
+        load(member, "1m", false);
+        cluster.pass(600);
+
+        assertThat(cluster.sent).isEmpty();
+    }
+
+    @Test
     void aGroupIsLiveAsSoonAsOneMemberHasReloaded() {
         List<TestCluster.Member> members = Stream.of("a", "b", "c").map(cluster::start).toList();
         cluster.scrape(NODE, _ -> 0, second -> second);

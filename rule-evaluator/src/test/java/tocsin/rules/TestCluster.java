@@ -43,6 +43,7 @@ final class TestCluster {
     final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
     final List<Alert> sent = new ArrayList<>();
     final List<Alert> overtaken = new ArrayList<>();
+    final List<Alert> foundLate = new ArrayList<>();
     final Pager pager = new Pager(loop);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
 
@@ -121,6 +122,11 @@ final class TestCluster {
         @Override
         public void acceptOvertaken(List<Alert> incidents) {
             overtaken.addAll(incidents);
+        }
+
+        @Override
+        public void foundLate(List<Alert> alerts) {
+            foundLate.addAll(alerts);
         }
 
         @Override

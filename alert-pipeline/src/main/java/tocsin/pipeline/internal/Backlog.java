@@ -60,6 +60,7 @@ public final class Backlog implements AlertStore.Listener {
             Peers peers,
             BacklogTable table,
             Holds holds,
+            MuteExemptions exemptions,
             AlertStore alerts,
             Writer writer,
             Silences silences,
@@ -90,7 +91,7 @@ public final class Backlog implements AlertStore.Listener {
         this.parts = parts;
         this.table = parts.table();
         this.progress = new DeliveryProgress(parts.notifications(), parts.routing(), parts.loop());
-        this.hidden = new HiddenIncidents(parts, this::pastWith);
+        this.hidden = new HiddenIncidents(parts, progress, this::pastWith);
         this.endedSourcesGauge =
                 Gauge.builder()
                         .name("tocsin_missed_incidents_ended_sources")
@@ -100,6 +101,7 @@ public final class Backlog implements AlertStore.Listener {
                         .register(registry);
         parts.alerts().forEach(stored -> remember(stored.alert()));
         parts.alerts().listen(this);
+        parts.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
             sourceChanged.accept(entry.alert());
             if (isActive(entry)) {
@@ -127,7 +129,12 @@ public final class Backlog implements AlertStore.Listener {
     /// Holds an alert of a rule, given with the end that it would get.
     public void hold(Alert ended) {
         hidden.ends(ended);
-        parts.holds().hold(ended, parts.alerts().get(ended.fingerprint()));
+        parts.holds().hold(ended);
+    }
+
+    /// Has an alert that fires or is held judged by its past.
+    public void foundLate(Alert alert) {
+        hidden.foundLate(alert.fingerprint());
     }
 
     private Admitted admit(List<Alert> alerts, boolean missed) {
@@ -347,7 +354,10 @@ public final class Backlog implements AlertStore.Listener {
     private boolean needsFlush(Alert alert) {
         return alert.isResolved(parts.loop().now())
                 ? progress.isOpen(alert)
-                : table.of(alert).filter(entry -> entry.phase() != Phase.WAITING).isPresent();
+                : parts.exemptions().covers(alert)
+                        || table.of(alert)
+                                .filter(entry -> entry.phase() != Phase.WAITING)
+                                .isPresent();
     }
 
     private PastMuting past() {

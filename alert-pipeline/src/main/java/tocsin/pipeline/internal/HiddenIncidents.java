@@ -17,24 +17,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Finds the incidents that ended in the alert store without a notification, although the complete
+/// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
-/// fired, or they were found too late for a flush. They are notified as missed incidents. Confined
-/// to the pipeline's loop.
+/// fired, they were held, or they were found too late for a flush. Those that have ended are
+/// notified as missed incidents, and the others through [MuteExemptions]. Confined to the
+/// pipeline's loop.
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
     private final Backlog.Parts parts;
+    private final DeliveryProgress progress;
     private final Function<List<Lifetime>, PastMuting> past;
 
     /// How long sources were taken to fire. Each has one stored alert, and they are soon cleared.
     private final List<Lifetime> believed = new ArrayList<>();
 
     private final Set<Fingerprint> unnotified = new LinkedHashSet<>();
+    private final Set<Fingerprint> foundLate = new LinkedHashSet<>();
 
     /// @param past judges by the known occurrences of alerts, and the given ones
-    HiddenIncidents(Backlog.Parts parts, Function<List<Lifetime>, PastMuting> past) {
+    HiddenIncidents(
+            Backlog.Parts parts,
+            DeliveryProgress progress,
+            Function<List<Lifetime>, PastMuting> past) {
         this.parts = parts;
+        this.progress = progress;
         this.past = past;
     }
 
@@ -65,9 +72,15 @@ final class HiddenIncidents {
         unnotified.add(alert);
     }
 
+    /// Notes an open alert that has fired at times when it was not stored as firing.
+    void foundLate(Fingerprint alert) {
+        searchSoon();
+        foundLate.add(alert);
+    }
+
     /// Other corrections follow within a moment, also from other members.
     private void searchSoon() {
-        if (believed.isEmpty() && unnotified.isEmpty()) {
+        if (believed.isEmpty() && unnotified.isEmpty() && foundLate.isEmpty()) {
             parts.loop().after(TIMING.sourceWait(), this::search);
         }
     }
@@ -76,42 +89,72 @@ final class HiddenIncidents {
         PastMuting truth = past.apply(List.of());
         PastMuting belief = past.apply(List.copyOf(believed));
         Set<Fingerprint> certain = Set.copyOf(unnotified);
+        Set<Fingerprint> late = Set.copyOf(foundLate);
         Instant since =
                 believed.stream().map(Lifetime::start).reduce(Instant.MAX, Instants::earlier);
+        var stored = new ArrayList<Alert>();
+        parts.alerts().forEach(each -> stored.add(each.alert()));
         believed.clear();
         unnotified.clear();
+        foundLate.clear();
+        late.stream().filter(this::isQueued).forEach(this::foundLate);
         Instant now = parts.loop().now();
-        var ended = new ArrayList<Alert>();
-        parts.alerts()
-                .forEach(stored -> {
-                    Alert alert = stored.alert();
-                    if (alert.isResolved(now)
-                            && (alert.endsAt().isAfter(since)
-                                    || certain.contains(alert.fingerprint()))) {
-                        ended.add(alert);
-                    }
-                });
-        for (Alert alert : ended) {
-            List<Route> routes = parts.routing().get().routes(alert);
-            int skippedBefore =
-                    certain.contains(alert.fingerprint())
-                            ? routes.size()
-                            : parts.table()
-                                    .missed(alert)
-                                    .map(BacklogEntry::skips)
-                                    .orElseGet(() -> belief.skips(alert, routes))
-                                    .size();
-            Map<String, Skip> skips = truth.skips(alert, routes);
-            if (skips.size() < skippedBefore) {
-                queue(alert.heardAt(now), skips);
+        for (Alert alert : stored) {
+            Fingerprint id = alert.fingerprint();
+            if (!alert.isResolved(now)) {
+                if (!isQueued(id)
+                        && (late.contains(id)
+                                || belief.inhibitors(alert) > truth.inhibitors(alert))) {
+                    judgeOpen(alert, truth);
+                }
+            } else if (certain.contains(id)) {
+                judgeEnded(alert, truth, Integer.MAX_VALUE);
+            } else if (alert.endsAt().isAfter(since)) {
+                judgeEnded(alert, truth, skipsBefore(alert, belief).size());
             }
         }
+    }
+
+    /// The store has another incident of an alert until its earlier ones are done.
+    private boolean isQueued(Fingerprint alert) {
+        return !parts.table().pending(alert).isEmpty();
+    }
+
+    private void judgeOpen(Alert alert, PastMuting truth) {
+        List<Route> unaware =
+                routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
+        Instant end = parts.holds().endOf(alert).orElse(parts.loop().now());
+        Map<String, Skip> skips = truth.skips(alert.endingAt(end), unaware);
+        List<String> due =
+                unaware.stream().map(Route::id).filter(id -> !skips.containsKey(id)).toList();
+        if (!due.isEmpty()) {
+            parts.exemptions().grant(alert, due);
+        }
+    }
+
+    private Map<String, Skip> skipsBefore(Alert alert, PastMuting belief) {
+        return parts.table()
+                .missed(alert)
+                .map(BacklogEntry::skips)
+                .orElseGet(() -> belief.skips(alert, routes(alert)));
+    }
+
+    private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore) {
+        List<Route> routes = routes(alert);
+        Map<String, Skip> skips = truth.skips(alert, routes);
+        if (skips.size() < Math.min(skippedBefore, routes.size())) {
+            queue(alert.heardAt(parts.loop().now()), skips);
+        }
+    }
+
+    private List<Route> routes(Alert alert) {
+        return parts.routing().get().routes(alert);
     }
 
     /// An entry that is done stays so, and a millisecond more gives the incident another.
     private void queue(Alert alert, Map<String, Skip> skips) {
         BacklogTable table = parts.table();
-        if (table.pending(alert.fingerprint()).isEmpty() && table.hasRoom(alert)) {
+        if (!isQueued(alert.fingerprint()) && table.hasRoom(alert)) {
             Alert incident =
                     new Alert(
                             alert.labels(),

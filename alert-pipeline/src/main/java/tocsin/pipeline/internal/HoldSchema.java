@@ -13,15 +13,13 @@ import java.util.Optional;
 /// The replicated map `alert-holds`. The last write wins.
 public final class HoldSchema
         implements MapSchema<Fingerprint, HoldSchema.Hold>, Codec<HoldSchema.Hold> {
-    private static final int VERSION = 2;
+    private static final int VERSION = 1;
 
     /// An alert that has ended on the samples so far, and whose resolution waits for late ones.
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    /// @param fromBacklog whether the incident was held from its arrival on
-    public record Hold(
-            Optional<Instant> end, Instant updatedAt, Instant writtenAt, boolean fromBacklog) {}
+    public record Hold(Optional<Instant> end, Instant updatedAt, Instant writtenAt) {}
 
     @Override
     public String name() {
@@ -63,10 +61,7 @@ public final class HoldSchema
     public byte[] encode(Hold value) {
         FieldWriter out = new FieldWriter(VERSION).flag(value.end().isPresent());
         value.end().ifPresent(out::instant);
-        return out.instant(value.updatedAt())
-                .instant(value.writtenAt())
-                .flag(value.fromBacklog())
-                .bytes();
+        return out.instant(value.updatedAt()).instant(value.writtenAt()).bytes();
     }
 
     @Override
@@ -76,8 +71,7 @@ public final class HoldSchema
                 new Hold(
                         in.flag() ? Optional.of(in.instant()) : Optional.empty(),
                         in.instant(),
-                        in.instant(),
-                        in.version() > 1 && in.flag());
+                        in.instant());
         in.end();
         return value;
     }

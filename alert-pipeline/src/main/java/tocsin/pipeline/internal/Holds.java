@@ -1,7 +1,5 @@
 package tocsin.pipeline.internal;
 
-import org.jspecify.annotations.Nullable;
-
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.pipeline.internal.HoldSchema.Hold;
@@ -15,8 +13,7 @@ import java.util.function.Consumer;
 
 /// The alerts of rules that are stored as firing only because their resolution is held. Such an
 /// alert inhibits nothing, and goes to no receiver that has not got it yet, so a wrong guess about
-/// late samples neither hides nor adds a page. The exception is an incident from a backlog that is
-/// held from its arrival on: it has had no chance to be notified. Confined to the pipeline's loop.
+/// late samples neither hides nor adds a page. Confined to the pipeline's loop.
 public final class Holds {
     /// Rules repeat a hold with each refresh. One that a member of an earlier release has ended
     /// lapses after this time.
@@ -31,29 +28,11 @@ public final class Holds {
     }
 
     /// Holds an alert, given with the end that it would get.
-    ///
-    /// @param stored its version in the alert store
-    public void hold(Alert ended, @Nullable Alert stored) {
-        boolean fromBacklog =
-                stored == null
-                        || !stored.endsAt().isAfter(ended.startsAt())
-                        || isFromBacklog(ended);
+    void hold(Alert ended) {
         var _ =
                 map.put(
                         ended.fingerprint(),
-                        new Hold(
-                                Optional.of(ended.endsAt()),
-                                ended.updatedAt(),
-                                clock.instant(),
-                                fromBacklog));
-    }
-
-    private boolean isFromBacklog(Alert alert) {
-        return of(alert)
-                .filter(Hold::fromBacklog)
-                .flatMap(Hold::end)
-                .filter(alert.startsAt()::isBefore)
-                .isPresent();
+                        new Hold(Optional.of(ended.endsAt()), ended.updatedAt(), clock.instant()));
     }
 
     /// Ends the hold of an alert if this is a later version that fires.
@@ -67,7 +46,7 @@ public final class Holds {
             var _ =
                     map.put(
                             raised.fingerprint(),
-                            new Hold(Optional.empty(), raised.updatedAt(), clock.instant(), false));
+                            new Hold(Optional.empty(), raised.updatedAt(), clock.instant()));
         }
     }
 
@@ -92,11 +71,6 @@ public final class Holds {
 
     public boolean isHeld(Alert stored) {
         return endOf(stored).isPresent();
-    }
-
-    /// Whether an alert must cause no first notification or escalation step.
-    public boolean withholds(Alert stored) {
-        return isHeld(stored) && !isFromBacklog(stored);
     }
 
     private Optional<Hold> of(Alert alert) {

@@ -70,6 +70,11 @@ final class PastMuting {
         return skips;
     }
 
+    /// The number of occurrences of sources that overlap an incident.
+    long inhibitors(Alert incident) {
+        return inhibitions(incident).count();
+    }
+
     private Optional<Skip> skip(Alert incident, Route route) {
         Instant at = firstFlush(incident, route);
         if (incident.isResolved(at)) {

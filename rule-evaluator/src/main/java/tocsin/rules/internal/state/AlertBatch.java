@@ -33,6 +33,7 @@ public final class AlertBatch {
     private final List<Alert> overtaken = new ArrayList<>();
     private final List<Alert> current = new ArrayList<>();
     private final List<Alert> held = new ArrayList<>();
+    private final List<Alert> foundLate = new ArrayList<>();
 
     /// @param validFrom a firing alert expires four resends after this
     AlertBatch(RuleGroup group, Rule rule, RuleSettings settings, Instant validFrom) {
@@ -68,6 +69,10 @@ public final class AlertBatch {
                         false);
         switch (kind) {
             case OPEN -> current.add(alert);
+            case FOUND_LATE -> {
+                current.add(alert);
+                foundLate.add(alert);
+            }
             case RESOLVED -> ended.add(alert);
             case MISSED -> missed.add(alert);
             case OVERTAKEN -> overtaken.add(alert);
@@ -92,6 +97,7 @@ public final class AlertBatch {
     /// so that none outruns one that inhibits it.
     public static void send(List<AlertBatch> batches, AlertSink sink) {
         send(batches, batch -> batch.held, sink::held);
+        send(batches, batch -> batch.foundLate, sink::foundLate);
         if (batches.stream().allMatch(batch -> batch.missed() == 0 && batch.endsNoCurrentAlert())) {
             send(
                     batches,

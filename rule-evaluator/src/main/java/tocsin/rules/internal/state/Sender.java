@@ -81,6 +81,9 @@ final class Sender {
     enum Kind {
         /// It is firing or held. This is also sent if the entry has not changed, when that is due.
         OPEN,
+        /// Likewise, and it has fired at times when it was not sent as firing.
+        FOUND_LATE,
+
         /// Its resolution, which is repeated likewise.
         RESOLVED,
         /// The whole incident, for the pipeline to judge as it was then.
@@ -190,7 +193,10 @@ final class Sender {
     }
 
     private void open(Instant firedAt) {
-        add(Kind.OPEN, afterClosed(firedAt), new Open());
+        add(
+                firedAt.isBefore(situation.at()) ? Kind.FOUND_LATE : Kind.OPEN,
+                afterClosed(firedAt),
+                new Open());
     }
 
     /// An incident that may have ended for lack of samples is treated as if it had been seen in
@@ -198,7 +204,7 @@ final class Sender {
     private void openAndHold(Span first, boolean fires) {
         Instant end = fold.ended().getLast().end();
         add(
-                Kind.OPEN,
+                Kind.FOUND_LATE,
                 afterClosed(first.start()),
                 fires ? new Open() : hold(end, Optional.empty()).orElseThrow());
     }
@@ -208,7 +214,7 @@ final class Sender {
         Instant after = start;
         for (LedgerEntry entry : ledger) {
             if (entry.status() instanceof Closed closed) {
-                after = Collections.max(List.of(after, closed.end(), entry.id().plusMillis(1)));
+                after = later(after, later(closed.end(), entry.id().plusMillis(1)));
             }
         }
         return after;
@@ -221,11 +227,10 @@ final class Sender {
                 && entry.status().equals(status)
                 && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
             repeat(Kind.OPEN, entry);
+        } else if (wentOnWhileHeld(entry, status)) {
+            change(Kind.FOUND_LATE, known.resumedAt(situation.now()), status);
         } else {
-            change(
-                    Kind.OPEN,
-                    wentOnWhileHeld(entry, status) ? known.resumedAt(situation.now()) : known,
-                    status);
+            change(known.equals(entry) ? Kind.OPEN : Kind.FOUND_LATE, known, status);
         }
     }
 

@@ -15,6 +15,7 @@ import tocsin.server.member.environment.Outputs;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -57,17 +58,23 @@ public final class RuleAlertSink implements AlertSink {
     /// The pipeline knows whether the later incident has been notified.
     @Override
     public void acceptOvertaken(List<Alert> incidents) {
-        if (own.get().outgoing().alerting().ownPipeline()) {
-            List<Alert> labelled = labelled(own.get(), incidents);
-            pipeline.loop().surely(() -> queue.addMissed(labelled));
-        }
+        handSurely(incidents, queue::addMissed);
     }
 
     @Override
     public void held(List<Alert> alerts) {
+        handSurely(alerts, pipeline.pipeline()::hold);
+    }
+
+    @Override
+    public void foundLate(List<Alert> alerts) {
+        handSurely(alerts, pipeline.pipeline()::foundLate);
+    }
+
+    private void handSurely(List<Alert> alerts, Consumer<List<Alert>> to) {
         if (own.get().outgoing().alerting().ownPipeline()) {
             List<Alert> labelled = labelled(own.get(), alerts);
-            pipeline.loop().surely(() -> pipeline.pipeline().hold(labelled));
+            pipeline.loop().surely(() -> to.accept(labelled));
         }
     }
 
