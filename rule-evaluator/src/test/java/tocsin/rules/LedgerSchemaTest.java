@@ -1,5 +1,10 @@
 package tocsin.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.internal.replicated.LedgerEntry;
 import tocsin.rules.internal.replicated.LedgerSchema;
@@ -11,6 +16,23 @@ import java.util.function.Supplier;
 class LedgerSchemaTest extends SchemaProperties<LedgerSchema.Key, LedgerEntry> {
     LedgerSchemaTest() {
         super(new LedgerSchema(), draw -> new Versioned<>(entry(draw), stamp(draw)));
+    }
+
+    @Test
+    void theFirstOfTwoResolutionsStands() {
+        var schema = new LedgerSchema();
+        Versioned<LedgerEntry> first = resolvedAt(100);
+        Versioned<LedgerEntry> second = resolvedAt(200);
+
+        assertThat(schema.merge(first, second)).isEqualTo(first);
+        assertThat(schema.merge(second, first)).isEqualTo(first);
+    }
+
+    private static Versioned<LedgerEntry> resolvedAt(long second) {
+        Instant end = Instant.ofEpochSecond(second);
+        return new Versioned<>(
+                LedgerEntry.of(Instant.EPOCH, new LedgerEntry.Closed(end, false), end),
+                new Stamp(second, "a"));
     }
 
     private static LedgerEntry entry(Draw draw) {

@@ -58,6 +58,11 @@ public record LedgerEntry(
         return !(status instanceof Closed);
     }
 
+    /// Whether its resolution was sent. An entry that only gave way to another has no length.
+    public boolean wasResolved() {
+        return status instanceof Closed closed && closed.end().isAfter(id);
+    }
+
     public boolean overlaps(Span incident) {
         return start.isBefore(incident.end())
                 && !(status instanceof Closed closed && !incident.start().isBefore(closed.end()));

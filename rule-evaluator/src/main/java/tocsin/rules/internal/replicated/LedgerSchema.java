@@ -10,9 +10,11 @@ import tocsin.rules.RuleStateSchema;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 
 /// The replicated map `rule-ledger`. A closed entry wins against an open one, and otherwise the
-/// last write does.
+/// last write does. If both sides of a partition have resolved an entry, the first resolution wins:
+/// it has ended the incident for the receivers, so the second covers no later one.
 public final class LedgerSchema
         implements MapSchema<LedgerSchema.Key, LedgerEntry>, Codec<LedgerEntry> {
     private static final int VERSION = 1;
@@ -24,6 +26,12 @@ public final class LedgerSchema
 
     /// Longer than a rewind reaches, so that it finds no incident that the ledger has forgotten.
     private static final Duration CLOSED_RETENTION = Duration.ofHours(6);
+
+    private static final Comparator<LedgerEntry> PRECEDENCE =
+            Comparator.comparing((LedgerEntry entry) -> !entry.isOpen())
+                    .thenComparing(
+                            entry -> entry.wasResolved() ? entry.updatedAt() : Instant.MAX,
+                            Comparator.reverseOrder());
 
     public record Key(RuleAlertKey alert, Instant id) {}
 
@@ -50,10 +58,11 @@ public final class LedgerSchema
 
     @Override
     public Versioned<LedgerEntry> merge(Versioned<LedgerEntry> a, Versioned<LedgerEntry> b) {
-        if (a.value().isOpen() == b.value().isOpen()) {
+        int order = PRECEDENCE.compare(a.value(), b.value());
+        if (order == 0) {
             return MapSchema.super.merge(a, b);
         }
-        return a.value().isOpen() ? b : a;
+        return order > 0 ? a : b;
     }
 
     @Override

@@ -173,7 +173,7 @@ final class Sender {
                 continue;
             }
             Optional<LedgerEntry> next =
-                    ledger.stream().skip(i + 1L).filter(Sender::wasResolved).findFirst();
+                    ledger.stream().skip(i + 1L).filter(LedgerEntry::wasResolved).findFirst();
             if (kept.isEmpty() && next.isEmpty()) {
                 kept = Optional.of(entry);
             } else {
@@ -185,11 +185,6 @@ final class Sender {
             }
         }
         return kept;
-    }
-
-    /// An entry that only gave way to another has no length.
-    private static boolean wasResolved(LedgerEntry entry) {
-        return entry.status() instanceof Closed closed && closed.end().isAfter(entry.id());
     }
 
     private void open(Instant firedAt) {
