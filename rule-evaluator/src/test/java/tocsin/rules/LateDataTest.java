@@ -313,6 +313,16 @@ class LateDataTest {
         assertThat(pages()).containsExactly("0-");
     }
 
+    /// With the missing sample, the alert would end at 375 s.
+    @Test
+    void aGapHoldsAnAlertThatWasKeptFiringSince() {
+        cluster.scrape(LOAD, high(0, 300), outage(285, 300));
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1', keep_firing_for: 1m}");
+        passUntil(500);
+        assertThat(pages()).containsExactly("0-360");
+        assertThat(time(cluster.pager.pages().getFirst().resolved)).isEqualTo("390");
+    }
+
     @Test
     void anotherHostsLagDelaysNoResolution() {
         cluster.scrape(LOAD, high(0, 300), PUNCTUAL);

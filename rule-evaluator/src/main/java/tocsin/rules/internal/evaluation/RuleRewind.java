@@ -131,7 +131,7 @@ final class RuleRewind {
         return samples;
     }
 
-    private OverdueInputs overdue(RuleSpec spec, Map<Labels, Long> alerts, long at)
+    private OverdueInputs overdue(RuleSpec.Alerting spec, Map<Labels, Long> alerts, long at)
             throws EvaluationException {
         return OverdueInputs.find(spec, sources, alerts, List.of(), at, late::isArriving);
     }

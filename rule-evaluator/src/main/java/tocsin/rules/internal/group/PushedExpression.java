@@ -28,7 +28,12 @@ public interface PushedExpression extends Expression {
     ///
     /// @param matchers empty if it may read any series
     /// @param range the length of its windows; 0 for an instant selector
-    record Read(List<Matcher> matchers, long offset, long range, long reach) {}
+    record Read(List<Matcher> matchers, long offset, long range, long reach) {
+        /// The same, with windows that begin earlier.
+        public Read widenedBy(long millis) {
+            return new Read(matchers, offset, range + millis, reach + millis);
+        }
+    }
 
     /// Evaluates a past time again, without cached results. Blocks.
     ///

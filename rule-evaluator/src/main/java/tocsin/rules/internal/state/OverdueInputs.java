@@ -33,7 +33,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
     /// @param open each with the time from which its input matters, in the clock of `at`
     /// @throws EvaluationException if the storage fails
     public static OverdueInputs find(
-            RuleSpec rule,
+            RuleSpec.Alerting rule,
             List<RuleIndex.Source> sources,
             Map<Labels, Long> open,
             List<AlertResult> results,
@@ -48,6 +48,8 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         var ignored = new HashSet<>(rule.labels().keySet());
         ignored.add(Labels.ALERT_NAME);
         long since = absent.values().stream().reduce(at, Math::min);
+        // An alert that was kept firing has left the result that much earlier.
+        long kept = rule.keepFiringFor().toMillis();
         var alerts = new HashSet<Labels>();
         Predicate<InputSeries> isOverdue =
                 input -> input.lag() > 0 || isArriving.test(input.labels());
@@ -55,7 +57,8 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
-                    source.expression().inputs(source.read(), since - source.delay(), at);
+                    source.expression()
+                            .inputs(source.read().widenedBy(kept), since - source.delay(), at);
             List<InputSeries> overdue = inputs.stream().filter(isOverdue).toList();
             var index = new Index(inputs, isOverdue);
             List<Labels> waiting =
