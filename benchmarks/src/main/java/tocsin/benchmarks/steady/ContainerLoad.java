@@ -65,7 +65,10 @@ public final class ContainerLoad {
             punctual.add(due, 1e6, labels);
             old.add(due - OLD_SERIES_MILLIS, 1e6, labels);
         }
-        stacks.getFirst().write(punctual.body());
-        stacks.getLast().write(old.body());
+        // The second request competes with the end of the first, so they take turns.
+        List<WriteRequest> requests = List.of(punctual, old);
+        for (int turn : List.of(host % 2, 1 - host % 2)) {
+            stacks.get(turn).write(requests.get(turn).body());
+        }
     }
 }
