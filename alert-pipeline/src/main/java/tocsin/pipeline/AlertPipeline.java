@@ -182,7 +182,11 @@ public final class AlertPipeline {
                         parts.replication().open(new BacklogSchema(settings.keepResolved()), loop),
                         settings.alerts().memory(),
                         registry);
-        this.holds = new Holds(parts.replication().open(new HoldSchema(), loop), loop::now);
+        this.holds =
+                new Holds(
+                        parts.replication().open(new HoldSchema(), loop),
+                        loop::now,
+                        this::isSource);
         this.exemptions =
                 new MuteExemptions(
                         parts.replication().open(new ExemptionSchema(), loop), loop::now);
@@ -305,6 +309,10 @@ public final class AlertPipeline {
                                         notifications::groupKey)),
                 alert -> observeSource(inhibitor, alert),
                 registry);
+    }
+
+    private boolean isSource(Labels alert) {
+        return config.inhibitRules().stream().anyMatch(rule -> rule.isSource(alert));
     }
 
     private Views.Current current() {
@@ -538,6 +546,13 @@ public final class AlertPipeline {
     /// even if it is muted or held now.
     public void foundLate(List<Alert> open) {
         open.forEach(backlog::foundLate);
+    }
+
+    /// Announces when alerts really fired, so that they inhibit past incidents only for that time.
+    ///
+    /// @param incidents all recent ones of each alert, oldest first. Only the last can be firing
+    public void rewound(List<Alert> incidents) {
+        backlog.rewound(incidents);
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.

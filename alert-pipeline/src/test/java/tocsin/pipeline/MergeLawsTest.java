@@ -21,6 +21,7 @@ import tocsin.pipeline.internal.HoldSchema;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
+import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -114,8 +115,22 @@ final class MergeLawsTest {
         var schema = new HoldSchema();
         var hold =
                 new HoldSchema.Hold(
-                        Optional.of(time()).filter(_ -> random.nextBoolean()), time(), time());
+                        Optional.of(time()).filter(_ -> random.nextBoolean()),
+                        time(),
+                        time(),
+                        List.of(new HoldSchema.Gap(time(), time())));
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
+        var earlier =
+                new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of());
+        for (int version : List.of(1, 2)) {
+            var out =
+                    new FieldWriter(version)
+                            .flag(false)
+                            .instant(Instant.EPOCH)
+                            .instant(Instant.EPOCH);
+            assertThat(schema.decode((version == 2 ? out.flag(true) : out).bytes()))
+                    .isEqualTo(earlier);
+        }
         check(schema, () -> hold);
     }
 

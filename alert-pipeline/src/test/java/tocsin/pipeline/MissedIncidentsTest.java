@@ -321,19 +321,22 @@ final class MissedIncidentsTest {
         assertThat(received).containsExactly("Site 150", "Host 50", "Host 50-210");
     }
 
-    @Test
-    void anIncidentThatOneRouteGotBeforeItWasHeldGoesToTheOthers() {
+    /// The backlog can also show that it began earlier.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void anIncidentThatOneRouteGotBeforeItWasHeldGoesToTheOthers(int sentAt) {
         route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
         Member a = start("a");
-        send(a, firing("Disk", 0));
+        advanceTo(sentAt);
+        send(a, firing("Disk", sentAt));
         advanceTo(15);
-        hold(a, "Disk", 0, 15);
+        hold(a, "Disk", sentAt, 15);
         advanceTo(200);
         missed(a, ended("Disk", 0, 150));
         world.advance(600);
         assertThat(received)
                 .containsExactlyInAnyOrder(
-                        "chat Disk 0", "Disk 0", "chat Disk 0-150", "Disk 0-150");
+                        "chat Disk " + sentAt, "Disk 0", "chat Disk 0-150", "Disk 0-150");
     }
 
     @Test
@@ -687,6 +690,75 @@ final class MissedIncidentsTest {
         world.advance(100);
 
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-210");
+    }
+
+    /// The source is held from 40 to 200. A rewind may show that it fired all that time.
+    @ParameterizedTest
+    @CsvSource({"false, 'Host 50, Host 50-150'", "true, ''"})
+    void aSourceDoesNotInhibitTheTimeInWhichItWasHeld(boolean wentOn, String pages) {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Site", 0));
+        advanceTo(40);
+        hold(a, "Site", 0, 40);
+        advanceTo(200);
+        if (wentOn) {
+            a.pipeline.rewound(List.of(firing("Site", 0)));
+        }
+        send(a, firing("Site", 0));
+
+        missed(b, ended("Host", 50, 150));
+        world.advance(30);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
+    /// It fired on an old value while its sender lagged, and fires again when the backlog arrives.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIncidentInAGapThatARewindFindsInItsSourceIsNotifiedOnce(boolean firedBefore) {
+        Member a = start("a");
+        hideAnIncident(a, start("b"));
+
+        for (int rewind = 0; rewind < 2; rewind++) {
+            Alert last = firing("Site", 180);
+            a.pipeline.rewound(firedBefore ? List.of(ended("Site", 0, 40), last) : List.of(last));
+            send(a, firing("Site", 0));
+            world.advance(60);
+        }
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
+    @Test
+    void oneThatWasNotifiedDuringAHoldIsNotRepeatedWhenARewindExtendsTheGap() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(40);
+        hold(a, "Site", 0, 40);
+        send(a, firing("Host", 40));
+        advanceTo(100);
+        send(a, ended("Host", 40, 100));
+        advanceTo(120);
+        send(a, firing("Site", 0));
+        advanceTo(200);
+
+        a.pipeline.rewound(List.of(ended("Site", 0, 40), firing("Site", 180)));
+        world.advance(200);
+
+        assertThat(pagesOf("Host")).filteredOn("Host 40"::equals).hasSize(1);
+    }
+
+    @Test
+    void anAlertFromAClockThatIsAheadCanBeFoundLateAndRewound() {
+        Member a = start("a");
+        a.pipeline.rewound(List.of(firing("Site", 20)));
+        foundLate(a, "Site", 20);
+        send(a, firing("Site", 20));
+        a.pipeline.rewound(List.of(firing("Site", 20)));
+        world.advance(60);
+
+        assertThat(received).containsExactly("Site 20");
     }
 
     private List<String> pagesOf(String name) {

@@ -48,4 +48,9 @@ public interface AlertSink {
     /// Announces that these alerts, which [#accept] is about to get as firing, have fired at times
     /// when it did not get them, or they were held. By default, this is ignored. Does not block.
     default void foundLate(List<Alert> alerts) {}
+
+    /// Announces the recent incidents of alerts after a rewind, oldest first, before the other
+    /// methods get what follows from them. Several may have been sent as one. By default, this is
+    /// ignored. Does not block.
+    default void rewound(List<Alert> incidents) {}
 }

@@ -303,6 +303,17 @@ class LateDataTest {
                 .containsExactly(Labels.of("alertname", "High", "host", "a"));
     }
 
+    @Test
+    void aRewindAnnouncesTheIncidentsThatWereSentAsOne() {
+        cluster.scrape(LOAD, second -> 1 - high(150, 210).applyAsDouble(second), stall(120, 330));
+        load("{alert: High, expr: load == 1}");
+        passUntil(600);
+        assertThat(pages()).containsExactly("0-");
+        assertThat(cluster.rewound)
+                .map(alert -> time(alert.startsAt()) + "-" + time(alert.endsAt()))
+                .containsExactly("0-150", "210-");
+    }
+
     /// Two of three gaps span a lost sample, as on one side of a partition.
     @Test
     void aSeriesThatOftenLacksSamplesIsStillOverdue() {

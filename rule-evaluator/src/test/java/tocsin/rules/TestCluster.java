@@ -44,6 +44,7 @@ final class TestCluster {
     final List<Alert> sent = new ArrayList<>();
     final List<Alert> overtaken = new ArrayList<>();
     final List<Alert> foundLate = new ArrayList<>();
+    final List<Alert> rewound = new ArrayList<>();
     final Pager pager = new Pager(loop);
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
 
@@ -127,6 +128,11 @@ final class TestCluster {
         @Override
         public void foundLate(List<Alert> alerts) {
             foundLate.addAll(alerts);
+        }
+
+        @Override
+        public void rewound(List<Alert> incidents) {
+            rewound.addAll(incidents);
         }
 
         @Override

@@ -21,6 +21,7 @@ import tocsin.silence.Silences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The entry point for missed incidents. It queues them in the [BacklogTable], together with the
 /// rule alerts that must not overtake them, and runs the [BacklogSequencer]. Every member flushes
@@ -137,6 +139,16 @@ public final class Backlog implements AlertStore.Listener {
         hidden.foundLate(alert.fingerprint());
     }
 
+    /// Takes the incidents that a rewind has found, oldest first for each alert.
+    public void rewound(List<Alert> incidents) {
+        incidents.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Alert::fingerprint, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(hidden::rewound);
+    }
+
     private Admitted admit(List<Alert> alerts, boolean missed) {
         var passed = new ArrayList<Alert>(alerts.size());
         var writes = new ArrayList<CompletableFuture<Void>>(0);
@@ -167,7 +179,7 @@ public final class Backlog implements AlertStore.Listener {
     /// waits for sources. The end of its inhibitor would have it notified, so it is resolved at
     /// once, and judged afterwards.
     private boolean couldOutlastInhibitor(Alert incident) {
-        return isStoredAsFiring(BacklogEntry.Key.of(incident))
+        return isStoredAsFiring(incident)
                 && !isHeld(incident.fingerprint())
                 && parts.routing().get().canBeInhibited(incident)
                 && !progress.isOpen(incident);
@@ -189,7 +201,7 @@ public final class Backlog implements AlertStore.Listener {
         boolean resolved = alert.isResolved(alert.updatedAt());
         if (entry.isMissed() && resolved) {
             // Only a lost write leaves an incident firing after it is done.
-            return entry.phase() != Phase.DONE || !isStoredAsFiring(entry.key());
+            return entry.phase() != Phase.DONE || !isStoredAsFiring(entry.alert());
         }
         if (entry.phase() == Phase.WAITING) {
             write.accept(entry.with(alert));
@@ -266,10 +278,10 @@ public final class Backlog implements AlertStore.Listener {
                 && table.missed(stored).isPresent();
     }
 
-    private boolean isStoredAsFiring(BacklogEntry.Key key) {
-        Alert stored = parts.alerts().get(key.alert());
+    private boolean isStoredAsFiring(Alert incident) {
+        Alert stored = parts.alerts().get(incident.fingerprint());
         return stored != null
-                && BacklogEntry.Key.of(stored).equals(key)
+                && BacklogEntry.isVersionOf(incident, stored)
                 && !stored.isResolved(parts.loop().now());
     }
 
@@ -375,7 +387,7 @@ public final class Backlog implements AlertStore.Listener {
                 parts.silences().all(),
                 parts.dispatcher(),
                 each -> {
-                    forEachLifetime(each);
+                    forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each));
                     further.forEach(each);
                 });
     }

@@ -47,22 +47,49 @@ final class HiddenIncidents {
 
     /// Call it before a rule's alert is resolved or held.
     void ends(Alert ended) {
-        Alert stored = parts.alerts().get(ended.fingerprint());
-        if (stored == null
-                || stored.isResolved(parts.loop().now())
-                || parts.table().isMissed(stored)
-                || parts.routing().get().inhibitRules().stream()
-                        .noneMatch(rule -> rule.isSource(stored.labels()))) {
-            return;
+        firingSource(ended)
+                .filter(source ->
+                        ended.endsAt()
+                                .plus(TIMING.step())
+                                .isBefore(Instants.earlier(source.end(), ended.updatedAt())))
+                .ifPresent(source -> doubt(parts.holds().withoutGaps(source)));
+    }
+
+    /// Applies the incidents of one alert that a rewind has found, oldest first.
+    void rewound(List<Alert> incidents) {
+        Alert last = incidents.getLast();
+        if (parts.holds().isSource(last.labels())) {
+            Optional<Lifetime> source = firingSource(last);
+            List<Lifetime> before = source.map(parts.holds()::withoutGaps).orElse(List.of());
+            parts.holds().correct(source.map(Lifetime::start).orElse(last.startsAt()), incidents);
+            List<Lifetime> after = source.map(parts.holds()::withoutGaps).orElse(List.of());
+            if (!after.containsAll(before)) {
+                doubt(before);
+            }
         }
-        Optional<Instant> heldFrom = parts.holds().endOf(stored);
-        if (ended.endsAt().plus(TIMING.step()).isBefore(heldFrom.orElse(ended.updatedAt()))) {
+    }
+
+    /// How long the stored version of an alert has been inhibiting others, if it is open.
+    private Optional<Lifetime> firingSource(Alert alert) {
+        Instant now = parts.loop().now();
+        return Optional.ofNullable(parts.alerts().get(alert.fingerprint()))
+                .filter(stored ->
+                        !stored.isResolved(now)
+                                && !parts.table().isMissed(stored)
+                                && parts.holds().isSource(stored.labels()))
+                .map(stored -> Lifetime.of(soFar(stored)));
+    }
+
+    /// Ends an open alert now, or where its hold began. A peer's clock may be ahead.
+    private Alert soFar(Alert open) {
+        Instant end = parts.holds().endOf(open).orElse(parts.loop().now());
+        return open.endingAt(Instants.later(end, open.startsAt()));
+    }
+
+    private void doubt(List<Lifetime> sources) {
+        if (!sources.isEmpty()) {
             searchSoon();
-            believed.add(
-                    new Lifetime(
-                            stored.labels(),
-                            stored.startsAt(),
-                            heldFrom.orElse(parts.loop().now())));
+            believed.addAll(sources);
         }
     }
 
@@ -123,8 +150,7 @@ final class HiddenIncidents {
     private void judgeOpen(Alert alert, PastMuting truth) {
         List<Route> unaware =
                 routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
-        Instant end = parts.holds().endOf(alert).orElse(parts.loop().now());
-        Map<String, Skip> skips = truth.skips(alert.endingAt(end), unaware);
+        Map<String, Skip> skips = truth.skips(soFar(alert), unaware);
         List<String> due =
                 unaware.stream().map(Route::id).filter(id -> !skips.containsKey(id)).toList();
         if (!due.isEmpty()) {

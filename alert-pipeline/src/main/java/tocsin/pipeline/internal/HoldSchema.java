@@ -7,19 +7,35 @@ import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The replicated map `alert-holds`. The last write wins.
 public final class HoldSchema
         implements MapSchema<Fingerprint, HoldSchema.Hold>, Codec<HoldSchema.Hold> {
-    private static final int VERSION = 1;
+    private static final int VERSION = 3;
+
+    /// As far as a rewind reaches.
+    private static final Duration GAP_RETENTION = Duration.ofHours(4);
 
     /// An alert that has ended on the samples so far, and whose resolution waits for late ones.
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    public record Hold(Optional<Instant> end, Instant updatedAt, Instant writtenAt) {}
+    /// @param gaps for the source of an inhibition, oldest first
+    public record Hold(
+            Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Gap> gaps) {
+        /// Copies the list.
+        public Hold {
+            gaps = List.copyOf(gaps);
+        }
+    }
+
+    /// A time in which an alert did not fire, although its receivers may know it as one incident.
+    public record Gap(Instant start, Instant end) {}
 
     @Override
     public String name() {
@@ -54,25 +70,33 @@ public final class HoldSchema
 
     @Override
     public Instant expiresAt(Fingerprint key, Hold value) {
-        return value.writtenAt().plus(Holds.VALIDITY);
+        return value.writtenAt().plus(value.gaps().isEmpty() ? Holds.VALIDITY : GAP_RETENTION);
     }
 
     @Override
     public byte[] encode(Hold value) {
         FieldWriter out = new FieldWriter(VERSION).flag(value.end().isPresent());
         value.end().ifPresent(out::instant);
-        return out.instant(value.updatedAt()).instant(value.writtenAt()).bytes();
+        out.instant(value.updatedAt()).instant(value.writtenAt()).number(value.gaps().size());
+        value.gaps().forEach(gap -> out.instant(gap.start()).instant(gap.end()));
+        return out.bytes();
     }
 
     @Override
     public Hold decode(byte[] bytes) {
         var in = new FieldReader(bytes, VERSION);
-        var value =
-                new Hold(
-                        in.flag() ? Optional.of(in.instant()) : Optional.empty(),
-                        in.instant(),
-                        in.instant());
+        Optional<Instant> end = in.flag() ? Optional.of(in.instant()) : Optional.empty();
+        Instant updatedAt = in.instant();
+        Instant writtenAt = in.instant();
+        var gaps = new ArrayList<Gap>();
+        if (in.version() == VERSION) {
+            for (int left = in.count(2); left > 0; left--) {
+                gaps.add(new Gap(in.instant(), in.instant()));
+            }
+        } else if (in.version() == 2) {
+            var _ = in.flag();
+        }
         in.end();
-        return value;
+        return new Hold(end, updatedAt, writtenAt, gaps);
     }
 }

@@ -1,53 +1,120 @@
 package tocsin.pipeline.internal;
 
 import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.pipeline.internal.HoldSchema.Gap;
 import tocsin.pipeline.internal.HoldSchema.Hold;
 import tocsin.replica.ReplicatedMap;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The alerts of rules that are stored as firing only because their resolution is held. Such an
 /// alert inhibits nothing, and goes to no receiver that has not got it yet, so a wrong guess about
-/// late samples neither hides nor adds a page. Confined to the pipeline's loop.
+/// late samples neither hides nor adds a page. A hold can join several incidents of a rule into
+/// one, so for the source of an inhibition, the gaps between them are kept too. Confined to the
+/// pipeline's loop.
 public final class Holds {
     /// Rules repeat a hold with each refresh. One that a member of an earlier release has ended
     /// lapses after this time.
     static final Duration VALIDITY = Duration.ofMinutes(5);
 
+    private static final int MAX_GAPS = 120;
+
     private final ReplicatedMap<Fingerprint, Hold> map;
     private final InstantSource clock;
+    private final Predicate<Labels> isSource;
 
-    public Holds(ReplicatedMap<Fingerprint, Hold> map, InstantSource clock) {
+    /// @param isSource whether an alert can inhibit another
+    public Holds(
+            ReplicatedMap<Fingerprint, Hold> map, InstantSource clock, Predicate<Labels> isSource) {
         this.map = map;
         this.clock = clock;
+        this.isSource = isSource;
     }
 
     /// Holds an alert, given with the end that it would get.
     void hold(Alert ended) {
-        var _ =
-                map.put(
-                        ended.fingerprint(),
-                        new Hold(Optional.of(ended.endsAt()), ended.updatedAt(), clock.instant()));
+        put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()));
     }
 
     /// Ends the hold of an alert if this is a later version that fires.
     public void observe(Alert raised) {
-        if (!raised.isResolved(raised.updatedAt())
-                && of(raised)
-                        .filter(hold ->
-                                hold.end().isPresent()
-                                        && hold.updatedAt().isBefore(raised.updatedAt()))
-                        .isPresent()) {
-            var _ =
-                    map.put(
-                            raised.fingerprint(),
-                            new Hold(Optional.empty(), raised.updatedAt(), clock.instant()));
+        of(raised.labels())
+                .filter(hold ->
+                        !raised.isResolved(raised.updatedAt())
+                                && hold.updatedAt().isBefore(raised.updatedAt()))
+                .flatMap(Hold::end)
+                .ifPresent(end -> {
+                    var gaps = new ArrayList<>(gapsOf(raised.labels()));
+                    if (raised.startsAt().isBefore(end) && isSource(raised.labels())) {
+                        gaps.add(new Gap(end, raised.updatedAt()));
+                    }
+                    put(raised, Optional.empty(), gaps);
+                });
+    }
+
+    /// Replaces the gaps of a source by those that a rewind has found.
+    ///
+    /// @param start when it began, as far as the pipeline knows
+    /// @param incidents oldest first, and at least one
+    void correct(Instant start, List<Alert> incidents) {
+        var gaps = new ArrayList<Gap>();
+        Instant from = start;
+        for (Alert incident : incidents) {
+            if (from.plusMillis(1).isBefore(incident.startsAt())) {
+                gaps.add(new Gap(from, incident.startsAt()));
+            }
+            from = incident.endsAt();
         }
+        Alert last = incidents.getLast();
+        Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
+        Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
+        if (!end.equals(held) || !gaps.equals(gapsOf(last.labels()))) {
+            put(last, end, gaps);
+        }
+    }
+
+    private void put(Alert version, Optional<Instant> end, List<Gap> gaps) {
+        List<Gap> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
+        var _ =
+                map.put(
+                        version.fingerprint(),
+                        new Hold(end, version.updatedAt(), clock.instant(), newest));
+    }
+
+    boolean isSource(Labels alert) {
+        return isSource.test(alert);
+    }
+
+    /// The parts of an occurrence in which the alert fired.
+    List<Lifetime> withoutGaps(Lifetime whole) {
+        var parts = new ArrayList<Lifetime>(1);
+        Instant from = whole.start();
+        for (Gap gap : gapsOf(whole.labels())) {
+            Instant to = Instants.earlier(gap.start(), whole.end());
+            if (from.isBefore(to)) {
+                parts.add(new Lifetime(whole.labels(), from, to));
+            }
+            from = Instants.later(from, gap.end());
+        }
+        if (from.isBefore(whole.end())) {
+            parts.add(new Lifetime(whole.labels(), from, whole.end()));
+        }
+        return parts;
+    }
+
+    private List<Gap> gapsOf(Labels alert) {
+        return of(alert).map(Hold::gaps).orElse(List.of());
     }
 
     /// Calls the listener on every member when an alert fires again during its hold.
@@ -62,7 +129,7 @@ public final class Holds {
 
     /// The end that a stored alert would get, if it is held.
     public Optional<Instant> endOf(Alert stored) {
-        return of(stored)
+        return of(stored.labels())
                 .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
                 .flatMap(Hold::end)
                 .filter(end ->
@@ -73,7 +140,7 @@ public final class Holds {
         return endOf(stored).isPresent();
     }
 
-    private Optional<Hold> of(Alert alert) {
+    private Optional<Hold> of(Labels alert) {
         return map.size() == 0 ? Optional.empty() : map.get(alert.fingerprint());
     }
 }

@@ -8,6 +8,7 @@ import tocsin.rules.AlertSink;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.LedgerEntry;
 
 import java.time.Duration;
@@ -34,6 +35,7 @@ public final class AlertBatch {
     private final List<Alert> current = new ArrayList<>();
     private final List<Alert> held = new ArrayList<>();
     private final List<Alert> foundLate = new ArrayList<>();
+    private final List<Alert> rewound = new ArrayList<>();
 
     /// @param validFrom a firing alert expires four resends after this
     AlertBatch(RuleGroup group, Rule rule, RuleSettings settings, Instant validFrom) {
@@ -83,6 +85,12 @@ public final class AlertBatch {
         }
     }
 
+    /// Adds an incident of a rewind's fold, which has reached `at`.
+    void addRewound(Labels labels, Span incident, Instant at) {
+        Instant start = earlier(incident.start(), incident.end());
+        rewound.add(new Alert(labels, Labels.EMPTY, start, incident.end(), at, "", false));
+    }
+
     /// Whether it comes from a group in shadow mode, and must not be sent.
     public boolean isShadow() {
         return shadow;
@@ -96,6 +104,7 @@ public final class AlertBatch {
     /// Sends the incidents of each alert in their order. Alerts of different rules arrive together,
     /// so that none outruns one that inhibits it.
     public static void send(List<AlertBatch> batches, AlertSink sink) {
+        send(batches, batch -> batch.rewound, sink::rewound);
         send(batches, batch -> batch.held, sink::held);
         send(batches, batch -> batch.foundLate, sink::foundLate);
         if (batches.stream().allMatch(batch -> batch.missed() == 0 && batch.endsNoCurrentAlert())) {

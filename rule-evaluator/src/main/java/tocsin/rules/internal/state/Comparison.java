@@ -68,13 +68,17 @@ final class Comparison {
                         : overdue.contains(alert.labels())
                                 ? Sender.Input.OVERDUE
                                 : Sender.Input.COMPLETE;
+        List<Span> ended = ended(alert, entries);
+        if (situation.occasion() == Sender.Occasion.REWIND && !entries.isEmpty()) {
+            ended.forEach(incident -> batch.addRewound(alert.labels(), incident, situation.at()));
+            if (alert.state().orElse(null) instanceof AlertState.Firing firing) {
+                batch.addRewound(
+                        alert.labels(), new Span(firing.firedAt(), Instant.MAX), situation.at());
+            }
+        }
         RuleAlert after = alert;
         for (Sender.Message message :
-                Sender.decide(
-                        new Sender.Fold(alert.state(), ended(alert, entries)),
-                        entries,
-                        input,
-                        situation)) {
+                Sender.decide(new Sender.Fold(alert.state(), ended), entries, input, situation)) {
             LedgerEntry entry = message.entry();
             boolean changed = ledger.put(rule.key(), id, entry);
             if (changed

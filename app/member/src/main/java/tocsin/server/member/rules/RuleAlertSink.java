@@ -71,6 +71,11 @@ public final class RuleAlertSink implements AlertSink {
         handSurely(alerts, pipeline.pipeline()::foundLate);
     }
 
+    @Override
+    public void rewound(List<Alert> incidents) {
+        handSurely(incidents, pipeline.pipeline()::rewound);
+    }
+
     private void handSurely(List<Alert> alerts, Consumer<List<Alert>> to) {
         if (own.get().outgoing().alerting().ownPipeline()) {
             List<Alert> labelled = labelled(own.get(), alerts);
