@@ -164,7 +164,7 @@ final class Sender {
     }
 
     /// Both sides of a partition may have opened an entry, but to the receivers they are one alert.
-    /// So the first stays open that no resolved incident follows.
+    /// So the first stays open that no other entry's resolution has ended.
     private Optional<LedgerEntry> closeAllButOne(boolean fires) {
         Optional<LedgerEntry> kept = Optional.empty();
         for (int i = 0; i < ledger.size(); i++) {
@@ -172,19 +172,30 @@ final class Sender {
             if (!entry.isOpen()) {
                 continue;
             }
-            Optional<LedgerEntry> next =
-                    ledger.stream().skip(i + 1L).filter(LedgerEntry::wasResolved).findFirst();
-            if (kept.isEmpty() && next.isEmpty()) {
+            Optional<Instant> end = endedByAnother(entry);
+            if (kept.isEmpty() && end.isEmpty()) {
                 kept = Optional.of(entry);
             } else {
                 change(
                         kept.isPresent() || fires ? Kind.NOTHING : Kind.RESOLVED,
                         entry,
-                        new Closed(next.map(LedgerEntry::id).orElse(entry.id()), false));
+                        new Closed(end.orElse(entry.id()), false));
                 ledger.set(i, messages.getLast().entry());
             }
         }
         return kept;
+    }
+
+    /// The start of a later incident that was resolved, or the end of one that it began in.
+    private Optional<Instant> endedByAnother(LedgerEntry open) {
+        for (LedgerEntry other : ledger) {
+            if (other.wasResolved()
+                    && other.status() instanceof Closed closed
+                    && closed.end().isAfter(open.id())) {
+                return Optional.of(other.id().isAfter(open.id()) ? other.id() : closed.end());
+            }
+        }
+        return Optional.empty();
     }
 
     private void open(Instant firedAt) {

@@ -23,12 +23,12 @@ class SenderTest {
             delimiter = '|',
             textBlock =
                     """
-                    firing  |       |        | COMPLETE   | OPEN 90 Open
+                    firing  |       |        | COMPLETE   | FOUND_LATE 90 Open
                     firing  |       | open   | COMPLETE   | OPEN 10 Open
                     firing  | 10-20 | held   | COMPLETE   | OPEN 10 Open
                     firing  | 1-5   | open   | COMPLETE   | OVERTAKEN 1 Closed, OPEN 10 Open
-                    firing  | 30-40 |        | COMPLETE   | MISSED 30 Closed, OPEN 90 Open
-                    firing  | 30-40 |        | SUPERSEDED | OPEN 90 Open
+                    firing  | 30-40 |        | COMPLETE   | MISSED 30 Closed, FOUND_LATE 90 Open
+                    firing  | 30-40 |        | SUPERSEDED | FOUND_LATE 90 Open
                     none    | 10-80 | open   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | open   | OVERDUE    | OPEN 10 Held
                     none    | 10-40 | open   | OVERDUE    | RESOLVED 10 Closed
@@ -37,9 +37,9 @@ class SenderTest {
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | held   | COMPLETE   | MISSED 10 Closed
                     none    | 15-80 | closed | COMPLETE   | RESOLVED 10 Closed
-                    none    | 60-80 |        | OVERDUE    | OPEN 60 Held
-                    firing  | 60-80 |        | OVERDUE    | OPEN 60 Open
-                    firing  | 30-40 |        | OVERDUE    | MISSED 30 Closed, OPEN 90 Open
+                    none    | 60-80 |        | OVERDUE    | FOUND_LATE 60 Held
+                    firing  | 60-80 |        | OVERDUE    | FOUND_LATE 60 Open
+                    firing  | 30-40 |        | OVERDUE    | MISSED 30 Closed, FOUND_LATE 90 Open
                     """)
     void sendsTheDifference(
             String fold, String ended, String ledger, Sender.Input input, String messages) {
@@ -102,7 +102,7 @@ class SenderTest {
             delimiter = '|',
             textBlock =
                     """
-                    true  | NOTHING 10 Closed, MISSED 60 Closed, OPEN 90 Open
+                    true  | NOTHING 10 Closed, MISSED 60 Closed, FOUND_LATE 90 Open
                     false | RESOLVED 10 Closed, RESOLVED 10 Closed, MISSED 60 Closed
                     """)
     void anEntryThatAResolvedIncidentFollowsStandsForNoLaterOne(boolean fires, String messages) {
@@ -120,6 +120,24 @@ class SenderTest {
         assertThat(Sender.decide(fold, ledger, Sender.Input.COMPLETE, situation))
                 .extracting(SenderTest::describe)
                 .containsExactly(messages.split(", "));
+    }
+
+    /// The other side of a partition resolved the alert at 50, while this one held it.
+    @Test
+    void norDoesOneThatBeganInAResolvedIncident() {
+        var ledger =
+                List.of(
+                        LedgerEntry.of(at(10), new LedgerEntry.Closed(at(50), false), at(50)),
+                        LedgerEntry.of(at(20), new LedgerEntry.Held(at(70), at(130)), at(70)));
+        var fold =
+                new Sender.Fold(
+                        Optional.empty(),
+                        List.of(new Span(at(10), at(50)), new Span(at(60), at(70))));
+        var situation = at100(Sender.Occasion.REWIND, true, Optional.of(at(95)));
+
+        assertThat(Sender.decide(fold, ledger, Sender.Input.COMPLETE, situation))
+                .extracting(SenderTest::describe)
+                .endsWith("MISSED 60 Closed");
     }
 
     /// The incident ended at 30, and samples are overdue.
