@@ -130,7 +130,7 @@ final class BacklogSequencer {
         Map<String, Skip> skips = new HashMap<>(past.skips(waiting.alert(), routes));
         Optional<Alert> stored = stored(waiting);
         Optional<Alert> same =
-                stored.filter(alert -> BacklogEntry.Key.of(alert).equals(waiting.key()));
+                stored.filter(alert -> BacklogEntry.isVersionOf(waiting.alert(), alert));
         List<Route> open =
                 routes.stream()
                         .filter(route -> same.isPresent() && progress.isOpen(same.get(), route))
@@ -218,7 +218,8 @@ final class BacklogSequencer {
 
     /// Whether another incident was stored since this one's turn came, and must stay.
     private boolean displaces(Alert other, BacklogEntry incident) {
-        if (table.of(other).filter(entry -> entry.phase() == Phase.WAITING).isPresent()) {
+        if (BacklogEntry.isVersionOf(incident.alert(), other)
+                || table.of(other).filter(entry -> entry.phase() == Phase.WAITING).isPresent()) {
             return false;
         }
         return isFiring(other)
