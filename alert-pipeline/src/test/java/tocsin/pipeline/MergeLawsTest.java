@@ -113,15 +113,19 @@ final class MergeLawsTest {
     @Test
     void holds() {
         var schema = new HoldSchema();
-        var hold =
-                new HoldSchema.Hold(
-                        Optional.of(time()).filter(_ -> random.nextBoolean()),
-                        time(),
-                        time(),
-                        List.of(new HoldSchema.Gap(time(), time())));
+        Supplier<HoldSchema.Hold> holds =
+                () ->
+                        new HoldSchema.Hold(
+                                Optional.of(time()).filter(_ -> random.nextBoolean()),
+                                time(),
+                                time(),
+                                List.of(new HoldSchema.Gap(time(), time())),
+                                List.of(member()));
+        HoldSchema.Hold hold = holds.get();
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
         var earlier =
-                new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of());
+                new HoldSchema.Hold(
+                        Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of(), List.of());
         for (int version : List.of(1, 2)) {
             var out =
                     new FieldWriter(version)
@@ -131,7 +135,7 @@ final class MergeLawsTest {
             assertThat(schema.decode((version == 2 ? out.flag(true) : out).bytes()))
                     .isEqualTo(earlier);
         }
-        check(schema, () -> hold);
+        check(schema, holds);
     }
 
     @Test

@@ -761,6 +761,32 @@ final class MissedIncidentsTest {
         assertThat(received).containsExactly("Site 20");
     }
 
+    /// The lag outlasts the tolerance. Its backlog shows when the incident really ended.
+    @ParameterizedTest
+    @CsvSource({"15, ''", "25, ''", "400, 'Disk 0, Disk 0-400'"})
+    void anIncidentThatOutlastedItsHoldGoesToTheRoutesThatWereLeftOut(int end, String pages) {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Disk", 0));
+        for (int second = 15; second < 315; second += 60) {
+            advanceTo(second);
+            hold(a, "Disk", 0, 15);
+        }
+        advanceTo(315);
+        send(a, ended("Disk", 0, 15));
+        advanceTo(1_200);
+
+        for (int rewind = 0; rewind < 2; rewind++) {
+            b.pipeline.rewound(List.of(ended("Disk", 0, end)));
+            world.advance(400);
+            send(b, ended("Disk", 0, 15));
+        }
+
+        assertThat(received).startsWith("chat Disk 0", "chat Disk 0-15");
+        assertThat(String.join(", ", received.subList(2, received.size()))).isEqualTo(pages);
+    }
+
     private List<String> pagesOf(String name) {
         return received.stream().filter(each -> each.contains(name)).toList();
     }

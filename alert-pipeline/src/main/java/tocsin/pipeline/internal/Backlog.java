@@ -156,6 +156,9 @@ public final class Backlog implements AlertStore.Listener {
         for (Alert each : alerts) {
             if (each.isResolved(each.updatedAt())) {
                 hidden.ends(each);
+                if (!missed) {
+                    hidden.resolved(each);
+                }
             }
             Alert alert = missed ? ended(each) : each;
             boolean endsAtOnce = missed && couldOutlastInhibitor(alert);

@@ -3,6 +3,7 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
+import tocsin.notify.Muting.Cause;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.EndedSources.Lifetime;
@@ -10,6 +11,8 @@ import tocsin.routing.Route;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,11 @@ import java.util.function.Function;
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
+    /// Muting is reported by cause, and a route that has had its turn is closest to a time
+    /// interval.
+    private static final Skip NOTIFIED =
+            new Skip(Cause.MUTE_TIME, List.of("notified"), "it was notified as it began");
+
     private final Backlog.Parts parts;
     private final DeliveryProgress progress;
     private final Function<List<Lifetime>, PastMuting> past;
@@ -34,6 +42,9 @@ final class HiddenIncidents {
 
     private final Set<Fingerprint> unnotified = new LinkedHashSet<>();
     private final Set<Fingerprint> foundLate = new LinkedHashSet<>();
+
+    /// The last incidents that rewinds have found for alerts with a hold.
+    private final Map<Fingerprint, Alert> lastIncidents = new LinkedHashMap<>();
 
     /// @param past judges by the known occurrences of alerts, and the given ones
     HiddenIncidents(
@@ -55,9 +66,24 @@ final class HiddenIncidents {
                 .ifPresent(source -> doubt(parts.holds().withoutGaps(source)));
     }
 
+    /// Call it before a rule's alert is resolved. A hold may have kept it from some routes.
+    void resolved(Alert ended) {
+        Alert stored = parts.alerts().get(ended.fingerprint());
+        if (stored != null && parts.holds().isHeld(stored)) {
+            List<String> routes = unaware(stored).stream().map(Route::id).toList();
+            if (!routes.isEmpty()) {
+                parts.holds().leaveOut(ended, routes);
+            }
+        }
+    }
+
     /// Applies the incidents of one alert that a rewind has found, oldest first.
     void rewound(List<Alert> incidents) {
         Alert last = incidents.getLast();
+        if (last.isResolved(last.updatedAt()) && parts.holds().knows(last.labels())) {
+            searchSoon();
+            lastIncidents.put(last.fingerprint(), last);
+        }
         if (parts.holds().isSource(last.labels())) {
             Optional<Lifetime> source = firingSource(last);
             List<Lifetime> before = source.map(parts.holds()::withoutGaps).orElse(List.of());
@@ -107,7 +133,10 @@ final class HiddenIncidents {
 
     /// Other corrections follow within a moment, also from other members.
     private void searchSoon() {
-        if (believed.isEmpty() && unnotified.isEmpty() && foundLate.isEmpty()) {
+        if (believed.isEmpty()
+                && unnotified.isEmpty()
+                && foundLate.isEmpty()
+                && lastIncidents.isEmpty()) {
             parts.loop().after(TIMING.sourceWait(), this::search);
         }
     }
@@ -124,6 +153,8 @@ final class HiddenIncidents {
         believed.clear();
         unnotified.clear();
         foundLate.clear();
+        lastIncidents.values().forEach(incident -> judgeLonger(incident, truth));
+        lastIncidents.clear();
         late.stream().filter(this::isQueued).forEach(this::foundLate);
         Instant now = parts.loop().now();
         for (Alert alert : stored) {
@@ -148,13 +179,41 @@ final class HiddenIncidents {
     }
 
     private void judgeOpen(Alert alert, PastMuting truth) {
-        List<Route> unaware =
-                routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
+        List<Route> unaware = unaware(alert);
         Map<String, Skip> skips = truth.skips(soFar(alert), unaware);
         List<String> due =
                 unaware.stream().map(Route::id).filter(id -> !skips.containsKey(id)).toList();
         if (!due.isEmpty()) {
             parts.exemptions().grant(alert, due);
+        }
+    }
+
+    private List<Route> unaware(Alert alert) {
+        return routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
+    }
+
+    /// An incident whose hold ran out may have gone on, and the routes that it left out get it
+    /// then.
+    private void judgeLonger(Alert incident, PastMuting truth) {
+        Alert stored = parts.alerts().get(incident.fingerprint());
+        List<String> leftOut = parts.holds().leftOut(incident.labels());
+        if (stored == null
+                || leftOut.isEmpty()
+                || !incident.startsAt().isBefore(stored.endsAt())
+                || !stored.endsAt().plus(TIMING.step()).isBefore(incident.endsAt())) {
+            return;
+        }
+        Alert whole =
+                stored.endingAt(incident.endsAt())
+                        .heardAt(Instants.later(parts.loop().now(), incident.endsAt()));
+        List<Route> routes = routes(whole);
+        var skips = new HashMap<>(truth.skips(whole, routes));
+        routes.stream()
+                .filter(route -> !leftOut.contains(route.id()))
+                .forEach(route -> skips.put(route.id(), NOTIFIED));
+        if (skips.size() < routes.size()) {
+            queue(whole, skips);
+            parts.holds().leaveOut(whole, List.of());
         }
     }
 

@@ -5,6 +5,7 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.Versioned;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -13,24 +14,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The replicated map `alert-holds`. The last write wins.
+/// The replicated map `alert-holds`. The newest version of the alert wins, and then the last write,
+/// because a member without a majority repeats its holds with their old update time.
 public final class HoldSchema
         implements MapSchema<Fingerprint, HoldSchema.Hold>, Codec<HoldSchema.Hold> {
     private static final int VERSION = 3;
 
     /// As far as a rewind reaches.
-    private static final Duration GAP_RETENTION = Duration.ofHours(4);
+    private static final Duration RETENTION = Duration.ofHours(4);
 
     /// An alert that has ended on the samples so far, and whose resolution waits for late ones.
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
     /// @param gaps for the source of an inhibition, oldest first
+    /// @param leftOut the IDs of the routes that had not got it when it was resolved
     public record Hold(
-            Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Gap> gaps) {
-        /// Copies the list.
+            Optional<Instant> end,
+            Instant updatedAt,
+            Instant writtenAt,
+            List<Gap> gaps,
+            List<String> leftOut) {
+        /// Copies the lists.
         public Hold {
             gaps = List.copyOf(gaps);
+            leftOut = List.copyOf(leftOut);
         }
     }
 
@@ -69,8 +77,18 @@ public final class HoldSchema
     }
 
     @Override
+    public Versioned<Hold> merge(Versioned<Hold> a, Versioned<Hold> b) {
+        int order = a.value().updatedAt().compareTo(b.value().updatedAt());
+        if (order == 0) {
+            return MapSchema.super.merge(a, b);
+        }
+        return order > 0 ? a : b;
+    }
+
+    @Override
     public Instant expiresAt(Fingerprint key, Hold value) {
-        return value.writtenAt().plus(value.gaps().isEmpty() ? Holds.VALIDITY : GAP_RETENTION);
+        boolean awaitsRewind = !value.gaps().isEmpty() || !value.leftOut().isEmpty();
+        return value.writtenAt().plus(awaitsRewind ? RETENTION : Holds.VALIDITY);
     }
 
     @Override
@@ -79,6 +97,8 @@ public final class HoldSchema
         value.end().ifPresent(out::instant);
         out.instant(value.updatedAt()).instant(value.writtenAt()).number(value.gaps().size());
         value.gaps().forEach(gap -> out.instant(gap.start()).instant(gap.end()));
+        out.number(value.leftOut().size());
+        value.leftOut().forEach(out::text);
         return out.bytes();
     }
 
@@ -89,14 +109,18 @@ public final class HoldSchema
         Instant updatedAt = in.instant();
         Instant writtenAt = in.instant();
         var gaps = new ArrayList<Gap>();
+        var leftOut = new ArrayList<String>();
         if (in.version() == VERSION) {
             for (int left = in.count(2); left > 0; left--) {
                 gaps.add(new Gap(in.instant(), in.instant()));
+            }
+            for (int left = in.count(1); left > 0; left--) {
+                leftOut.add(in.text());
             }
         } else if (in.version() == 2) {
             var _ = in.flag();
         }
         in.end();
-        return new Hold(end, updatedAt, writtenAt, gaps);
+        return new Hold(end, updatedAt, writtenAt, gaps, leftOut);
     }
 }

@@ -44,7 +44,16 @@ public final class Holds {
 
     /// Holds an alert, given with the end that it would get.
     void hold(Alert ended) {
-        put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()));
+        leaveOut(ended, leftOut(ended.labels()));
+    }
+
+    /// Notes the routes that have not got a held alert, given with its resolution.
+    void leaveOut(Alert ended, List<String> routes) {
+        put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()), routes);
+    }
+
+    List<String> leftOut(Labels alert) {
+        return of(alert).map(Hold::leftOut).orElse(List.of());
     }
 
     /// Ends the hold of an alert if this is a later version that fires.
@@ -59,7 +68,7 @@ public final class Holds {
                     if (raised.startsAt().isBefore(end) && isSource(raised.labels())) {
                         gaps.add(new Gap(end, raised.updatedAt()));
                     }
-                    put(raised, Optional.empty(), gaps);
+                    put(raised, Optional.empty(), gaps, List.of());
                 });
     }
 
@@ -80,16 +89,20 @@ public final class Holds {
         Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
         Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
         if (!end.equals(held) || !gaps.equals(gapsOf(last.labels()))) {
-            put(last, end, gaps);
+            put(last, end, gaps, end.isPresent() ? leftOut(last.labels()) : List.of());
         }
     }
 
-    private void put(Alert version, Optional<Instant> end, List<Gap> gaps) {
+    private void put(Alert version, Optional<Instant> end, List<Gap> gaps, List<String> leftOut) {
+        Instant updatedAt =
+                Instants.later(
+                        version.updatedAt(),
+                        of(version.labels()).map(Hold::updatedAt).orElse(Instant.MIN));
         List<Gap> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
         var _ =
                 map.put(
                         version.fingerprint(),
-                        new Hold(end, version.updatedAt(), clock.instant(), newest));
+                        new Hold(end, updatedAt, clock.instant(), newest, leftOut));
     }
 
     boolean isSource(Labels alert) {
@@ -134,6 +147,11 @@ public final class Holds {
                 .flatMap(Hold::end)
                 .filter(end ->
                         !stored.startsAt().isAfter(end) && !stored.isResolved(clock.instant()));
+    }
+
+    /// Whether an alert is held, or was a short time ago.
+    boolean knows(Labels alert) {
+        return of(alert).isPresent();
     }
 
     public boolean isHeld(Alert stored) {
