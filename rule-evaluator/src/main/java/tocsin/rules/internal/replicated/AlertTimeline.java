@@ -27,6 +27,12 @@ public record AlertTimeline(
 
     /// A period that ended at the first evaluation at which the alert was not active.
     public record Episode(Instant activeAt, Optional<Instant> firedAt, Instant endedAt) {
+        private Episode until(Instant end) {
+            return endedAt.isAfter(end)
+                    ? new Episode(activeAt, firedAt.filter(end::isAfter), end)
+                    : this;
+        }
+
         /// The episode that a step of the fold at `at` has ended.
         public static Optional<Episode> between(
                 Optional<AlertState> before, Optional<AlertState> after, Instant at) {
@@ -57,9 +63,15 @@ public record AlertTimeline(
                 entries.subList(Math.max(0, entries.size() - MAX_ENTRIES), entries.size()));
     }
 
-    /// Adds an episode, in place of any that an earlier run of the same evaluations has left.
+    /// Adds an episode, in place of any that an earlier run of the same evaluations has left. One
+    /// that began before it, as on the other side of a partition, keeps that part.
     public AlertTimeline with(Episode ended) {
-        return withEpisodes(ended.activeAt().plusMillis(1), List.of(ended));
+        Instant start = ended.activeAt();
+        Stream<Episode> before =
+                episodes.stream()
+                        .filter(episode -> episode.activeAt().isBefore(start))
+                        .map(episode -> episode.until(start));
+        return withEpisodes(Instant.MIN, Stream.concat(before, Stream.of(ended)).toList());
     }
 
     /// Replaces the episodes that end at or after a time.
