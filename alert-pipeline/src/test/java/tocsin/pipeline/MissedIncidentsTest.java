@@ -787,6 +787,23 @@ final class MissedIncidentsTest {
         assertThat(String.join(", ", received.subList(2, received.size()))).isEqualTo(pages);
     }
 
+    @Test
+    void aRouteThatHadGotItStillGetsItsResolution() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(100);
+        send(a, ended("Disk", 0, 15));
+
+        a.pipeline.rewound(List.of(ended("Disk", 0, 90)));
+        world.advance(600);
+
+        assertThat(received)
+                .containsExactlyInAnyOrder("chat Disk 0", "Disk 0", "chat Disk 0-90", "Disk 0-90");
+    }
+
     private List<String> pagesOf(String name) {
         return received.stream().filter(each -> each.contains(name)).toList();
     }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
@@ -144,6 +145,7 @@ final class HiddenIncidents {
     private void search() {
         PastMuting truth = past.apply(List.of());
         PastMuting belief = past.apply(List.copyOf(believed));
+        Predicate<Alert> doubted = truth.inhibitedBy(List.copyOf(believed));
         Set<Fingerprint> certain = Set.copyOf(unnotified);
         Set<Fingerprint> late = Set.copyOf(foundLate);
         Instant since =
@@ -160,9 +162,7 @@ final class HiddenIncidents {
         for (Alert alert : stored) {
             Fingerprint id = alert.fingerprint();
             if (!alert.isResolved(now)) {
-                if (!isQueued(id)
-                        && (late.contains(id)
-                                || belief.inhibitors(alert) > truth.inhibitors(alert))) {
+                if (!isQueued(id) && (late.contains(id) || doubted.test(alert))) {
                     judgeOpen(alert, truth);
                 }
             } else if (certain.contains(id)) {
@@ -236,8 +236,11 @@ final class HiddenIncidents {
         return parts.routing().get().routes(alert);
     }
 
-    /// An entry that is done stays so, and a millisecond more gives the incident another.
-    private void queue(Alert alert, Map<String, Skip> skips) {
+    /// An entry that is done stays so, and a millisecond more gives the incident another. A route
+    /// that still awaits its resolution is not skipped.
+    private void queue(Alert alert, Map<String, Skip> judged) {
+        var skips = new HashMap<>(judged);
+        skips.keySet().retainAll(unaware(alert).stream().map(Route::id).toList());
         BacklogTable table = parts.table();
         if (!isQueued(alert.fingerprint()) && table.hasRoom(alert)) {
             Alert incident =

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,9 +71,10 @@ final class PastMuting {
         return skips;
     }
 
-    /// The number of occurrences of sources that overlap an incident.
-    long inhibitors(Alert incident) {
-        return inhibitions(incident).count();
+    /// Selects the incidents that one of these occurrences inhibits at some time.
+    Predicate<Alert> inhibitedBy(List<Lifetime> some) {
+        var view = new PastMuting(rules, timeIntervals, silences, dispatcher, some::forEach);
+        return incident -> !some.isEmpty() && view.inhibitions(incident).findAny().isPresent();
     }
 
     private Optional<Skip> skip(Alert incident, Route route) {
