@@ -21,6 +21,7 @@ import tocsin.oncall.internal.OverrideSchema;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
@@ -66,6 +67,7 @@ public final class DataFormat {
                         new AlertSchema(Duration.ZERO),
                         new BacklogSchema(Duration.ZERO),
                         new HoldSchema(),
+                        new ExemptionSchema(),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DutySchema(),
