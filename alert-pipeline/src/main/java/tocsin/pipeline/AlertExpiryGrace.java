@@ -39,8 +39,15 @@ final class AlertExpiryGrace {
         this.resolveTimeout = resolveTimeout;
     }
 
-    /// Extends alerts now, and again after every process pause.
+    /// Extends alerts now, and again after every process pause. Until a peer's status arrives, this
+    /// member has that of its earlier process, so it decides again then.
     void begin() {
+        Instant synced = loop.now().plus(ClusterTiming.DEFAULT.syncTimeout());
+        duty.watch(() -> {
+            if (loop.now().isBefore(synced)) {
+                loop.surely(this::renew);
+            }
+        });
         renew();
         beat(new Heartbeat(loop));
     }

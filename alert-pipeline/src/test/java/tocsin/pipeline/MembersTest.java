@@ -307,6 +307,24 @@ final class MembersTest {
         assertThat(world.sent).isNotEmpty().noneMatch(line -> line.contains("-1"));
     }
 
+    /// Each member still has the status of its peers' earlier processes.
+    @Test
+    void soDoesOneIfAMemberIsReadyBeforeItHasItsPeersStatus() {
+        a.post(world.firing("Down", "1"));
+        world.advance(12);
+        List.of(a, b, c).forEach(Member::kill);
+        world.advance(900);
+        world.settling = Duration.ofMillis(2);
+
+        Member again = world.start("b");
+        world.start("c");
+        world.advance(45);
+        again.post(world.firing("Down", "1"));
+        world.advance(100);
+
+        assertThat(world.sent).isNotEmpty().noneMatch(line -> line.contains("-1"));
+    }
+
     /// The other members would have received a refresh.
     @Test
     void anExpiryWhileOneMemberIsDownResolves() {
