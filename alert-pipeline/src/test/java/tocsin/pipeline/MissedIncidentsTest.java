@@ -804,6 +804,22 @@ final class MissedIncidentsTest {
                 .containsExactlyInAnyOrder("chat Disk 0", "Disk 0", "chat Disk 0-90", "Disk 0-90");
     }
 
+    @Test
+    void anIncidentThatWasNotifiedIsNotRepeatedWhenALaterSourceIsWithdrawn() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(100);
+        send(a, ended("Host", 0, 100));
+        advanceTo(340);
+        send(a, firing("Site", 0));
+        advanceTo(400);
+
+        send(a, ended("Site", 0, 1));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 0-100");
+    }
+
     private List<String> pagesOf(String name) {
         return received.stream().filter(each -> each.contains(name)).toList();
     }

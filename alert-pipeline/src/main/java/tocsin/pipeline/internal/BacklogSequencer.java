@@ -141,7 +141,9 @@ final class BacklogSequencer {
             // It was notified as it began, so only its end can be missing. The entry stays firing,
             // so that it does not count as missed.
             store(waiting, waiting.alert());
-            finish(waiting.with(waiting.alert().endingAt(now().plus(TIMING.expiry()))));
+            finish(
+                    waiting.skipping(skips)
+                            .with(waiting.alert().endingAt(now().plus(TIMING.expiry()))));
         } else if (skips.size() == routes.size()) {
             skip(waiting.skipping(skips), same.isPresent());
         } else if (same.isPresent() || stored.filter(this::isFiring).map(this::hold).orElse(true)) {

@@ -27,6 +27,18 @@ record DeliveryProgress(
         return routing.get().keys(route, alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
     }
 
+    /// Whether the last notification of a route resolved this incident.
+    boolean hasResolved(Alert alert, Route route) {
+        return routing.get()
+                .keys(route, alert)
+                .flatMap(key -> notifications.log().last(key).stream())
+                .anyMatch(last -> resolves(last, alert));
+    }
+
+    private static boolean resolves(LogEntry last, Alert alert) {
+        return last.resolved().contains(alert.fingerprint()) && last.at().isAfter(alert.endsAt());
+    }
+
     /// Like [#isOpen(Alert)], but without the integrations that keep failing.
     boolean awaitsResolution(Alert alert) {
         return keys(alert).anyMatch(key -> isOpen(key, alert.fingerprint()) && !isFailing(key));

@@ -217,16 +217,21 @@ final class HiddenIncidents {
         }
     }
 
+    /// An entry that changed after the incident had ended has judged all of it.
     private Map<String, Skip> skipsBefore(Alert alert, PastMuting belief) {
         return parts.table()
-                .missed(alert)
+                .of(alert)
+                .filter(entry -> !entry.since().isBefore(alert.endsAt()))
                 .map(BacklogEntry::skips)
                 .orElseGet(() -> belief.skips(alert, routes(alert)));
     }
 
     private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore) {
         List<Route> routes = routes(alert);
-        Map<String, Skip> skips = truth.skips(alert, routes);
+        var skips = new HashMap<>(truth.skips(alert, routes));
+        routes.stream()
+                .filter(route -> progress.hasResolved(alert, route))
+                .forEach(route -> skips.put(route.id(), NOTIFIED));
         if (skips.size() < Math.min(skippedBefore, routes.size())) {
             queue(alert.heardAt(parts.loop().now()), skips);
         }

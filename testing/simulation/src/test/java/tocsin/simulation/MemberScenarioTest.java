@@ -40,7 +40,9 @@ final class MemberScenarioTest {
 
     /// In these cases, a blip follows an incident, an inhibiting alert is held, an incident lies
     /// wholly in a backlog, one from a backlog is held, an extra page inhibits one, a disk is lost
-    /// just after an evaluation, and a group moves before its last results do.
+    /// just after an evaluation, and a group moves before its last results do. In the last six, an
+    /// alert is inhibited when its backlog arrives, both sides of a partition resolve an incident,
+    /// hold its source or hold it before its flush, and a starved member misses corrections.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -50,7 +52,13 @@ final class MemberScenarioTest {
         "LAG, 6",
         "LAG, 47",
         "LOST_DISK, 9",
-        "JITTER, 8"
+        "JITTER, 8",
+        "LAG, 14",
+        "LAG, 36",
+        "PARTITION, 77",
+        "PARTITION, 103",
+        "PARTITION, 233",
+        "STARVATION, 21"
     })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
@@ -63,13 +71,13 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    LAG             | 14 | MISSED_PAGE      | an extra page inhibits an alert until a real one does
-                    LAG             | 36 | MISSED_PAGE      | an alert is inhibited by the time its backlog arrives
-                    CRASHES_AND_LAG | 29 | EARLY_RESOLUTION | nothing shows that an irregular series is overdue
-                    PARTITION       | 26 | EARLY_RESOLUTION | each side of a partition lacks some samples
-                    STARVATION      | 21 | WRONG_RECORD     | a starved member misses a correction of ALERTS
-                    STARVATION      | 36 | WRONG_RECORD     | likewise, of a pending alert
-                    CLOCK_SKEW      | 26 | WRONG_RECORD     | a step of a clock splits a scrape
+                    LAG             | 120 | LATE_RESOLUTION  | an extra page mutes a resolution
+                    CRASHES_AND_LAG | 138 | DUPLICATE        | likewise, and the incident is notified again
+                    PARTITION       |  83 | EARLY_RESOLUTION | both sides lack samples beyond the tolerance
+                    PARTITION       | 152 | LATE_RESOLUTION  | an extra page starts a hold again
+                    PARTITION       | 230 | DUPLICATE        | a page is repeated after the heal
+                    STARVATION      |   7 | WRONG_RECORD     | a short stall splits a scrape
+                    CLOCK_SKEW      |  26 | WRONG_RECORD     | a step of a clock splits a scrape
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
