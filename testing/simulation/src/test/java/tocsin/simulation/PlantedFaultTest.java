@@ -20,12 +20,12 @@ final class PlantedFaultTest {
             delimiter = '|',
             textBlock =
                     """
-                    store       | storage.local.Replay#sample                  | CRASHES | 0 | WRONG_RECORD
-                    replication | storage.replication.PeerStream#apply         | NONE    | 0 | WRONG_RECORD FALSE_PAGE
-                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES | 0 | MISSED_PAGE
-                    alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG     | 5 | MISSED_PAGE
-                    pipeline    | inhibit.Inhibitor#observe                    | NONE    | 0 | INHIBITED_PAGE
-                    mesh        | mesh.MapReplica#receive                      | NONE    | 0 | DUPLICATE
+                    store       | storage.local.Replay#sample                  | CRASHES_AND_LAG | 0 | WRONG_RECORD
+                    replication | storage.replication.PeerStream#apply         | NONE            | 0 | WRONG_RECORD FALSE_PAGE
+                    rules       | rules.internal.replicated.RuleStates#put     | CRASHES         | 0 | MISSED_PAGE
+                    alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG             | 6 | MISSED_PAGE
+                    pipeline    | inhibit.Inhibitor#observe                    | NONE            | 0 | INHIBITED_PAGE
+                    mesh        | mesh.MapReplica#receive                      | NONE            | 0 | DUPLICATE
                     """)
     void theScenarioFindsAFaultIn(
             String part, String method, Faults faults, long seed, String kinds)
