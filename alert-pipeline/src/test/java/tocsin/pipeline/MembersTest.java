@@ -295,33 +295,26 @@ final class MembersTest {
 
     @Test
     void anExpiryJustAfterAFullOutageGetsAGracePeriod() {
-        a.post(world.firing("Down", "1"));
-        world.advance(12);
-        List.of(a, b, c).forEach(Member::kill);
-        world.advance(270);
-        Member again = world.start("b");
-        world.start("c");
-        world.advance(55);
-        again.post(world.firing("Down", "1"));
-        world.advance(100);
-        assertThat(world.sent).isNotEmpty().noneMatch(line -> line.contains("-1"));
+        assertAnAlertOutlastsAFullOutage(270, world.settling, 55);
     }
 
     /// Each member still has the status of its peers' earlier processes.
     @Test
     void soDoesOneIfAMemberIsReadyBeforeItHasItsPeersStatus() {
+        assertAnAlertOutlastsAFullOutage(900, Duration.ofMillis(2), 45);
+    }
+
+    private void assertAnAlertOutlastsAFullOutage(int outage, Duration settling, int untilRefresh) {
         a.post(world.firing("Down", "1"));
         world.advance(12);
         List.of(a, b, c).forEach(Member::kill);
-        world.advance(900);
-        world.settling = Duration.ofMillis(2);
-
+        world.advance(outage);
+        world.settling = settling;
         Member again = world.start("b");
         world.start("c");
-        world.advance(45);
+        world.advance(untilRefresh);
         again.post(world.firing("Down", "1"));
         world.advance(100);
-
         assertThat(world.sent).isNotEmpty().noneMatch(line -> line.contains("-1"));
     }
 

@@ -31,12 +31,15 @@ record DeliveryProgress(
     boolean hasResolved(Alert alert, Route route) {
         return routing.get()
                 .keys(route, alert)
-                .flatMap(key -> notifications.log().last(key).stream())
-                .anyMatch(last -> resolves(last, alert));
+                .anyMatch(key -> wasResolvedAfter(key, alert.fingerprint(), alert.endsAt()));
     }
 
-    private static boolean resolves(LogEntry last, Alert alert) {
-        return last.resolved().contains(alert.fingerprint()) && last.at().isAfter(alert.endsAt());
+    private boolean wasResolvedAfter(LogKey key, Fingerprint alert, Instant time) {
+        return notifications
+                .log()
+                .last(key)
+                .filter(last -> last.resolved().contains(alert) && last.at().isAfter(time))
+                .isPresent();
     }
 
     /// Like [#isOpen(Alert)], but without the integrations that keep failing.
@@ -56,10 +59,7 @@ record DeliveryProgress(
         Alert alert = incident.alert();
         return unsent(incident)
                 .filter(key -> queued(key).isPresent())
-                .flatMap(key -> notifications.log().last(key).stream())
-                .anyMatch(last ->
-                        last.resolved().contains(alert.fingerprint())
-                                && last.at().isAfter(alert.startsAt()));
+                .anyMatch(key -> wasResolvedAfter(key, alert.fingerprint(), alert.startsAt()));
     }
 
     private Stream<LogKey> keys(Alert alert) {

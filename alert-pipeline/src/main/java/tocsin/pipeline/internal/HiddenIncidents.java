@@ -144,8 +144,9 @@ final class HiddenIncidents {
 
     private void search() {
         PastMuting truth = past.apply(List.of());
-        PastMuting belief = past.apply(List.copyOf(believed));
-        Predicate<Alert> doubted = truth.inhibitedBy(List.copyOf(believed));
+        List<Lifetime> sources = List.copyOf(believed);
+        PastMuting belief = past.apply(sources);
+        Predicate<Alert> doubted = truth.inhibitedBy(sources);
         Set<Fingerprint> certain = Set.copyOf(unnotified);
         Set<Fingerprint> late = Set.copyOf(foundLate);
         Instant since =
@@ -207,10 +208,8 @@ final class HiddenIncidents {
                 stored.endingAt(incident.endsAt())
                         .heardAt(Instants.later(parts.loop().now(), incident.endsAt()));
         List<Route> routes = routes(whole);
-        var skips = new HashMap<>(truth.skips(whole, routes));
-        routes.stream()
-                .filter(route -> !leftOut.contains(route.id()))
-                .forEach(route -> skips.put(route.id(), NOTIFIED));
+        Map<String, Skip> skips =
+                skips(whole, routes, truth, route -> !leftOut.contains(route.id()));
         if (skips.size() < routes.size()) {
             queue(whole, skips);
             parts.holds().leaveOut(whole, List.of());
@@ -228,13 +227,19 @@ final class HiddenIncidents {
 
     private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore) {
         List<Route> routes = routes(alert);
-        var skips = new HashMap<>(truth.skips(alert, routes));
-        routes.stream()
-                .filter(route -> progress.hasResolved(alert, route))
-                .forEach(route -> skips.put(route.id(), NOTIFIED));
+        Map<String, Skip> skips =
+                skips(alert, routes, truth, route -> progress.hasResolved(alert, route));
         if (skips.size() < Math.min(skippedBefore, routes.size())) {
             queue(alert.heardAt(parts.loop().now()), skips);
         }
+    }
+
+    /// The routes that would not have notified an incident, and those that already have.
+    private static Map<String, Skip> skips(
+            Alert incident, List<Route> routes, PastMuting truth, Predicate<Route> hasNotified) {
+        var skips = new HashMap<>(truth.skips(incident, routes));
+        routes.stream().filter(hasNotified).forEach(route -> skips.put(route.id(), NOTIFIED));
+        return skips;
     }
 
     private List<Route> routes(Alert alert) {
