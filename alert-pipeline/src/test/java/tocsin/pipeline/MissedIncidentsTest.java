@@ -820,6 +820,30 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 0-100");
     }
 
+    /// The source is withdrawn, has ended before the target, or has really outlasted it.
+    @ParameterizedTest
+    @CsvSource({"101, Host 0;Host 0-150", "140, Host 0;Host 0-150", "160, Host 0"})
+    void aResolutionThatOnlyAnExtraPageHasMutedIsSent(int realEnd, String pages) {
+        Member a = start("a");
+        Member b = start("b");
+        send(b, firing("Host", 0));
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(150);
+        send(b, ended("Host", 0, 150));
+        advanceTo(300);
+        send(a, firing("Site", 100));
+        advanceTo(400);
+
+        send(a, ended("Site", 100, realEnd));
+        for (int minute = 0; minute < 10; minute++) {
+            world.advance(60);
+            send(b, ended("Host", 0, 150));
+        }
+
+        assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
+    }
+
     private List<String> pagesOf(String name) {
         return received.stream().filter(each -> each.contains(name)).toList();
     }

@@ -311,11 +311,9 @@ public final class Backlog implements AlertStore.Listener {
     }
 
     private void remember(Alert alert) {
-        if (alert.isResolved(parts.loop().now())) {
+        if (alert.isResolved(parts.loop().now()) && parts.holds().isSource(alert.labels())) {
             endedSources.observe(
-                    table.missed(alert).map(BacklogEntry::alert).orElse(alert),
-                    parts.routing().get().inhibitRules(),
-                    parts.loop().now());
+                    table.missed(alert).map(BacklogEntry::alert).orElse(alert), parts.loop().now());
             endedSourcesGauge.set(endedSources.size());
         }
     }

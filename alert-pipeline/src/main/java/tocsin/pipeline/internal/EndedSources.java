@@ -1,13 +1,11 @@
 package tocsin.pipeline.internal;
 
 import tocsin.alert.Alert;
-import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
@@ -27,10 +25,9 @@ final class EndedSources {
         }
     }
 
-    /// Remembers an alert if it has ended and is a source.
-    void observe(Alert alert, List<InhibitRule> rules, Instant now) {
-        if (!alert.isResolved(now)
-                || rules.stream().noneMatch(rule -> rule.isSource(alert.labels()))) {
+    /// Remembers a source if it has ended.
+    void observe(Alert alert, Instant now) {
+        if (!alert.isResolved(now)) {
             return;
         }
         ended.putLast(BacklogEntry.Key.of(alert), Lifetime.of(alert));

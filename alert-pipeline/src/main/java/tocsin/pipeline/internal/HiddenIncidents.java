@@ -3,6 +3,8 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
+import tocsin.nflog.LogKey;
+import tocsin.nflog.NotificationLog;
 import tocsin.notify.Muting.Cause;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
@@ -24,8 +26,8 @@ import java.util.function.Predicate;
 /// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
 /// fired, they were held, or they were found too late for a flush. Those that have ended are
-/// notified as missed incidents, and the others through [MuteExemptions]. Confined to the
-/// pipeline's loop.
+/// notified as missed incidents, and the others through [MuteExemptions]. A resolution that such an
+/// alert has muted is sent too. Confined to the pipeline's loop.
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
@@ -120,7 +122,7 @@ final class HiddenIncidents {
         }
     }
 
-    /// Notes an alert that is being resolved, and that no receiver has got.
+    /// Notes an alert that is being resolved, and that some route has not got.
     void unnotified(Fingerprint alert) {
         searchSoon();
         unnotified.add(alert);
@@ -166,10 +168,15 @@ final class HiddenIncidents {
                 if (!isQueued(id) && (late.contains(id) || doubted.test(alert))) {
                     judgeOpen(alert, truth);
                 }
-            } else if (certain.contains(id)) {
-                judgeEnded(alert, truth, Integer.MAX_VALUE);
-            } else if (alert.endsAt().isAfter(since)) {
-                judgeEnded(alert, truth, skipsBefore(alert, belief).size());
+                continue;
+            }
+            boolean reopened = doubted.test(alert.endingAt(now)) && reopen(alert, truth);
+            if (certain.contains(id) || alert.endsAt().isAfter(since)) {
+                int before =
+                        certain.contains(id)
+                                ? Integer.MAX_VALUE
+                                : skipsBefore(alert, belief).size();
+                judgeEnded(alert, truth, before, reopened);
             }
         }
     }
@@ -187,6 +194,21 @@ final class HiddenIncidents {
         if (!due.isEmpty()) {
             parts.exemptions().grant(alert, due);
         }
+    }
+
+    /// Has a muted resolution sent after all, if nothing muted the real end of its incident.
+    /// Returns whether there was one.
+    private boolean reopen(Alert ended, PastMuting truth) {
+        NotificationLog log = parts.notifications().log();
+        boolean any = false;
+        for (Route route : routes(ended)) {
+            if (!truth.mutesEnd(ended, route)) {
+                for (LogKey key : parts.routing().get().keys(route, ended).toList()) {
+                    any |= log.reopen(key, ended.fingerprint(), route.repeatInterval());
+                }
+            }
+        }
+        return any;
     }
 
     private List<Route> unaware(Alert alert) {
@@ -225,11 +247,17 @@ final class HiddenIncidents {
                 .orElseGet(() -> belief.skips(alert, routes(alert)));
     }
 
-    private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore) {
+    /// @param reopened whether its resolution is about to be sent. Its other routes wait for that
+    private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore, boolean reopened) {
         List<Route> routes = routes(alert);
         Map<String, Skip> skips =
                 skips(alert, routes, truth, route -> progress.hasResolved(alert, route));
-        if (skips.size() < Math.min(skippedBefore, routes.size())) {
+        if (skips.size() >= Math.min(skippedBefore, routes.size())) {
+            return;
+        }
+        if (reopened) {
+            unnotified(alert.fingerprint());
+        } else {
             queue(alert.heardAt(parts.loop().now()), skips);
         }
     }

@@ -77,12 +77,22 @@ final class PastMuting {
         return incident -> !some.isEmpty() && view.inhibitions(incident).findAny().isPresent();
     }
 
+    /// Whether a route muted an incident in its last moment, and so its resolution.
+    boolean mutesEnd(Alert incident, Route route) {
+        return mutedAt(incident.endsAt().minusMillis(1), stretches(incident), incident, route)
+                .isPresent();
+    }
+
+    private List<Muted> stretches(Alert incident) {
+        return Stream.concat(inhibitions(incident), silences(incident)).toList();
+    }
+
     private Optional<Skip> skip(Alert incident, Route route) {
         Instant at = firstFlush(incident, route);
         if (incident.isResolved(at)) {
             return Optional.of(TOO_SHORT);
         }
-        List<Muted> stretches = Stream.concat(inhibitions(incident), silences(incident)).toList();
+        List<Muted> stretches = stretches(incident);
         var reasons = new LinkedHashSet<Skip>();
         while (!incident.isResolved(at)) {
             Optional<Muted> muted = mutedAt(at, stretches, incident, route);

@@ -40,9 +40,10 @@ final class MemberScenarioTest {
 
     /// In these cases, a blip follows an incident, an inhibiting alert is held, an incident lies
     /// wholly in a backlog, one from a backlog is held, an extra page inhibits one, a disk is lost
-    /// just after an evaluation, and a group moves before its last results do. In the last six, an
+    /// just after an evaluation, and a group moves before its last results do. In the next six, an
     /// alert is inhibited when its backlog arrives, both sides of a partition resolve an incident,
-    /// hold its source or hold it before its flush, and a starved member misses corrections.
+    /// hold its source or hold it before its flush, and a starved member misses corrections. In the
+    /// last two, an extra page mutes a resolution.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -58,7 +59,9 @@ final class MemberScenarioTest {
         "PARTITION, 77",
         "PARTITION, 103",
         "PARTITION, 233",
-        "STARVATION, 21"
+        "STARVATION, 21",
+        "LAG, 120",
+        "CRASHES_AND_LAG, 138"
     })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
@@ -71,13 +74,12 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    LAG             | 120 | LATE_RESOLUTION  | an extra page mutes a resolution
-                    CRASHES_AND_LAG | 138 | DUPLICATE        | likewise, and the incident is notified again
-                    PARTITION       |  83 | EARLY_RESOLUTION | both sides lack samples beyond the tolerance
-                    PARTITION       | 152 | LATE_RESOLUTION  | an extra page starts a hold again
-                    PARTITION       | 230 | DUPLICATE        | a page is repeated after the heal
-                    STARVATION      |   7 | WRONG_RECORD     | a short stall splits a scrape
-                    CLOCK_SKEW      |  26 | WRONG_RECORD     | a step of a clock splits a scrape
+                    LAG        | 123 | LATE_RESOLUTION  | a group forgets a muted resolution
+                    PARTITION  |  83 | EARLY_RESOLUTION | both sides lack samples beyond the tolerance
+                    PARTITION  | 152 | LATE_RESOLUTION  | an extra page starts a hold again
+                    PARTITION  | 230 | DUPLICATE        | a page is repeated after the heal
+                    STARVATION |   7 | WRONG_RECORD     | a short stall splits a scrape
+                    CLOCK_SKEW |  26 | WRONG_RECORD     | a step of a clock splits a scrape
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
