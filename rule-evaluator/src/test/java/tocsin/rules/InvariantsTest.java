@@ -1,8 +1,10 @@
 package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,10 +95,20 @@ class InvariantsTest {
         "CRASHES, 10494",
         "CRASHES, 11332",
         "CRASHES, 20438",
-        "CRASHES, 20627"
+        "CRASHES, 20627",
+        "PUNCTUAL, 31687"
     })
     void regressionSeedsPass(Mode mode, int seed) {
         Seeded.forSeed(seed, Trial::new, trial -> check(mode, trial));
+    }
+
+    /// This fault is not fixed. A member restarts while a sender lags, and the rewind on the
+    /// samples so far withdraws a page that the backlog then confirms.
+    @Test
+    @Tag("soak")
+    void aRewindBeforeTheBacklogCanResolveAPageEarly() {
+        assertThatThrownBy(() -> regressionSeedsPass(Mode.CRASHES, 30491))
+                .hasMessageContaining("early resolutions");
     }
 
     @ParameterizedTest
@@ -129,8 +141,9 @@ class InvariantsTest {
         trial.assertPagesAreThoseOfTheOracle();
         assertThat(trial.members.get("a").metric("tocsin_rule_rewinds")).isZero();
         assertThat(trial.cluster.foundLate).isEmpty();
+        double settle = trial.hasGoneQuiet() ? 0 : trial.settle.toSeconds();
         assertThat(trial.members.get("a").metric("tocsin_rule_settle_seconds"))
-                .isBetween((double) trial.settle.toSeconds(), trial.settle.toSeconds() + 1.0);
+                .isBetween(settle, settle + 1);
     }
 
     private static void checkLagging(Trial trial) {
@@ -303,6 +316,15 @@ class InvariantsTest {
             }
             cluster.loop.after(
                     Duration.between(cluster.loop.now(), arrival), () -> cluster.push(samples));
+        }
+
+        /// Whether only `up` has arrived in the ten minutes that decide the settle time.
+        boolean hasGoneQuiet() {
+            Instant since = cluster.loop.now().minus(Duration.ofMinutes(10)).minus(settle);
+            return untidy == null
+                    && workload.scrapes().stream()
+                            .flatMap(List::stream)
+                            .allMatch(scrape -> scrape.at().isBefore(since));
         }
 
         void assertLateButRight() {
