@@ -47,7 +47,7 @@ final class CachedSelector implements AutoCloseable {
             run.budget().selected(found.series());
             selection = found;
             series = found.series().toArray(Series[]::new);
-            shape = Shape.of(found.series().stream().map(Series::labels).toList());
+            shape = Shape.of(series);
         }
         UnaryOperator<Series> view = run.view();
         return view == null ? series : Arrays.stream(series).map(view).toArray(Series[]::new);

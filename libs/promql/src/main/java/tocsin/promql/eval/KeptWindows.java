@@ -45,7 +45,7 @@ final class KeptWindows {
         isFull = false;
         long bytes = 0;
         for (int row = 0; row < values.length; row++) {
-            evaluation.open(shape.labels(row));
+            evaluation.open(shape.lazyLabels(row));
             CondensedWindow kept = windows[row];
             if (kept != null
                     && kept.move(evaluation, updates.changedFrom(), reader(updates, row))) {

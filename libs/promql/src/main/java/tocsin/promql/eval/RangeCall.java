@@ -86,7 +86,7 @@ final class RangeCall implements VectorNode {
         @Nullable FloatHistogram @Nullable [] histograms = null;
         for (int row = 0; row < shape.size(); row++) {
             SampleBuffer samples = ranges.read(row);
-            window.open(samples, shape.labels(row));
+            window.open(samples, shape.lazyLabels(row));
             if (samples.hasHistograms() && histograms == null) {
                 histograms = new FloatHistogram[values.length];
             }

@@ -1,22 +1,34 @@
 package tocsin.promql.eval;
 
 import tocsin.labels.Labels;
+import tocsin.promql.source.SeriesSource.Series;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /// The labels of a vector's rows. **The same instance means the same rows**, so groups, join tables
 /// and relabelings are cached by identity until the set of series changes.
 final class Shape {
     static final Shape EMPTY = new Shape(new Labels[0], new boolean[0]);
 
-    private final Labels[] labels;
+    private final IntFunction<Labels> labels;
     private final boolean[] drops;
 
     /// @param drops rows that lose their metric name at the end of the query
     Shape(Labels[] labels, boolean[] drops) {
+        this(row -> labels[row], drops);
+    }
+
+    private Shape(IntFunction<Labels> labels, boolean[] drops) {
         this.labels = labels;
         this.drops = drops;
+    }
+
+    /// Asks the series each time, because those of a view derive their labels.
+    static Shape of(Series[] series) {
+        return new Shape(row -> series[row].labels(), new boolean[series.length]);
     }
 
     static Shape of(List<Labels> labels) {
@@ -28,11 +40,15 @@ final class Shape {
     }
 
     int size() {
-        return labels.length;
+        return drops.length;
     }
 
     Labels labels(int row) {
-        return labels[row];
+        return labels.apply(row);
+    }
+
+    Supplier<Labels> lazyLabels(int row) {
+        return () -> labels(row);
     }
 
     boolean drops(int row) {
@@ -43,7 +59,7 @@ final class Shape {
     record Row(Labels labels, boolean drops) {}
 
     Row row(int row) {
-        return new Row(labels[row], drops[row]);
+        return new Row(labels(row), drops[row]);
     }
 
     static final class Builder {

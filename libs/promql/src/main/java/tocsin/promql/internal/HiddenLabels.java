@@ -7,9 +7,8 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 
-import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
@@ -41,8 +40,12 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
         return labelled.oldestChange(revision, fromExclusive);
     }
 
-    /// Keeps the identity of selections and series, on which the caches of rules depend.
+    /// Keeps the identity of selections, on which the caches of rules depend. It keeps no labels,
+    /// because each rule would then have its own copy of those of all its series.
     static final class Renaming implements Selector {
+        /// The cost of one series, in samples read.
+        private static final long SERIES = 30;
+
         private final Selector selector;
         private final UnaryOperator<Labels> change;
         private final ReentrantLock lock = new ReentrantLock();
@@ -62,28 +65,23 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
             lock.lock();
             try {
                 if (found != original) {
-                    var known = new IdentityHashMap<Series, Series>();
-                    renamed.series().forEach(each -> known.put(((Renamed) each).series(), each));
-                    renamed =
-                            new Selection(
-                                    found.series().stream()
-                                            .map(each ->
-                                                    known.computeIfAbsent(
-                                                            each,
-                                                            _ ->
-                                                                    new Renamed(
-                                                                            change.apply(
-                                                                                    each.labels()),
-                                                                            each)))
-                                            .sorted(Comparator.comparing(Series::labels))
-                                            .toList(),
-                                    found.warnings());
+                    patience.spend(SERIES * found.series().size());
+                    renamed = new Selection(inNewOrder(found.series()), found.warnings());
                     original = found;
                 }
                 return renamed;
             } finally {
                 lock.unlock();
             }
+        }
+
+        private List<Series> inNewOrder(List<Series> found) {
+            return found.stream()
+                    .<Series>map(each -> new Renamed(each, change))
+                    .map(each -> Map.entry(each.labels(), each))
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(Map.Entry::getValue)
+                    .toList();
         }
 
         @Override
@@ -97,7 +95,12 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
         }
     }
 
-    private record Renamed(Labels labels, Series series) implements Series {
+    private record Renamed(Series series, UnaryOperator<Labels> change) implements Series {
+        @Override
+        public Labels labels() {
+            return change.apply(series.labels());
+        }
+
         @Override
         public boolean mayHold(long fromExclusive, long toInclusive) {
             return series.mayHold(fromExclusive, toInclusive);

@@ -7,6 +7,8 @@ import tocsin.labels.Quoting;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 
+import java.util.function.Supplier;
+
 /// The samples `[from, to)` that a range function sees at one step. Reused across steps and series.
 public final class Window {
     private static final long[] NO_TIMES = {};
@@ -19,7 +21,7 @@ public final class Window {
     private final ResetIndex falls = new ResetIndex();
     private final RegressionSums lines = new RegressionSums();
     private SampleBuffer samples = new SampleBuffer();
-    private Labels labels = Labels.EMPTY;
+    private Supplier<Labels> labels = () -> Labels.EMPTY;
     private boolean histograms;
     private boolean plain;
     private int omitted;
@@ -49,6 +51,11 @@ public final class Window {
 
     /// Switches to another series.
     public void open(SampleBuffer newSamples, Labels newLabels) {
+        open(newSamples, () -> newLabels);
+    }
+
+    /// Switches to a series whose labels are derived only if a warning needs them.
+    public void open(SampleBuffer newSamples, Supplier<Labels> newLabels) {
         samples = newSamples;
         labels = newLabels;
         times = newSamples.timestamps();
@@ -118,7 +125,7 @@ public final class Window {
     }
 
     Labels labels() {
-        return labels;
+        return labels.get();
     }
 
     Notes notes() {
@@ -174,12 +181,12 @@ public final class Window {
 
     /// A warning that ends with the name of the metric.
     void warn(String message) {
-        notes.warn(message + Quoting.quote(labels.get(Labels.METRIC_NAME)));
+        notes.warn(message + Quoting.quote(labels().get(Labels.METRIC_NAME)));
     }
 
     /// An info annotation that ends with the metric name.
     void info(String message) {
-        notes.info(message + Quoting.quote(labels.get(Labels.METRIC_NAME)));
+        notes.info(message + Quoting.quote(labels().get(Labels.METRIC_NAME)));
     }
 
     /// Sets a histogram as the result, and returns what the function then returns.

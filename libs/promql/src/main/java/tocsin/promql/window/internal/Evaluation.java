@@ -5,6 +5,8 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.window.RangeFunction;
 import tocsin.promql.window.Window;
 
+import java.util.function.Supplier;
+
 /// One evaluation of a range function at one time, for one series after another.
 public final class Evaluation {
     private static final int INITIAL_CAPACITY = 64;
@@ -21,7 +23,7 @@ public final class Evaluation {
     private final RangeFunction function;
     private final SampleBuffer kept = new SampleBuffer();
     private final Stretches[] drafts = new Stretches[2];
-    private Labels labels = Labels.EMPTY;
+    private Supplier<Labels> labels = () -> Labels.EMPTY;
 
     /// The time of the evaluation, and its window `(start, end]`.
     public record Times(long at, long start, long end) {}
@@ -41,12 +43,12 @@ public final class Evaluation {
     }
 
     /// Switches to another series.
-    public void open(Labels series) {
+    public void open(Supplier<Labels> series) {
         labels = series;
     }
 
     Labels labels() {
-        return labels;
+        return labels.get();
     }
 
     /// Scans all samples of the window.
