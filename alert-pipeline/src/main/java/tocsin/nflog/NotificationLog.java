@@ -185,20 +185,6 @@ public final class NotificationLog {
                 });
     }
 
-    /// Reverses [#recordResolved] for an alert, so that it needs a resolved notification again.
-    /// Returns whether the entry had that record.
-    public boolean reopen(LogKey key, Fingerprint alert, Duration repeatInterval) {
-        Basis basis = basis(key, Set.of());
-        LogEntry last = basis.last().orElse(null);
-        if (last == null || !last.firing().contains(alert) || last.awaits(alert)) {
-            return false;
-        }
-        var needsResolution = new HashSet<>(last.needsResolution());
-        needsResolution.remove(alert);
-        map.put(key, next(basis, last.with(last.firing(), needsResolution), repeatInterval));
-        return true;
-    }
-
     /// Records that the receiver may consider these alerts resolved. They are sent again if they
     /// fire, and still need a resolution.
     public void doubt(LogKey key, Basis basis, Set<Fingerprint> refired, Duration repeatInterval) {

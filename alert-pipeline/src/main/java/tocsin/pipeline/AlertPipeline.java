@@ -26,8 +26,10 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.nflog.NotificationLog;
+import tocsin.nflog.SharedEntry;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.Duty;
 import tocsin.notify.DutySchema;
@@ -56,6 +58,7 @@ import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.Holds;
 import tocsin.pipeline.internal.MuteExemptions;
+import tocsin.pipeline.internal.MutedResolutions;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -63,6 +66,7 @@ import tocsin.receipt.internal.ReceiptFollower;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Receipts;
 import tocsin.receipt.internal.Replies;
+import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
@@ -146,7 +150,8 @@ public final class AlertPipeline {
         this.input = new InputRecorder(loop, recorder);
         this.rejections = new RejectionRecorder(history::add, loop::now, Labels.ALERT_NAME);
         this.silences = openSilences(parts, settings);
-        this.log = openLog(parts, settings, registry);
+        var entries = parts.replication().open(new LogSchema(), loop);
+        this.log = openLog(entries, settings, registry);
         this.alerts = openAlerts(parts, settings, registry);
         this.acks =
                 new Acknowledgements(
@@ -199,7 +204,7 @@ public final class AlertPipeline {
         this.notifications.use(rules());
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
-        this.backlog = openBacklog(registry);
+        this.backlog = openBacklog(new MutedResolutions(entries), registry);
         notifications.revive(this::revive);
         holds.onResumed(this::flushAsNew);
         log.listen((_, entry) -> isolation.logged(entry));
@@ -223,7 +228,9 @@ public final class AlertPipeline {
     }
 
     private NotificationLog openLog(
-            Parts parts, PipelineSettings settings, PrometheusRegistry registry) {
+            ReplicatedMap<LogKey, SharedEntry> entries,
+            PipelineSettings settings,
+            PrometheusRegistry registry) {
         Counter dropped =
                 Counter.builder()
                         .name("tocsin_nflog_resolutions_dropped_total")
@@ -231,11 +238,7 @@ public final class AlertPipeline {
                                 "Pending resolutions dropped because their group's log entry was"
                                         + " full.")
                         .register(registry);
-        return new NotificationLog(
-                parts.replication().open(new LogSchema(), loop),
-                loop,
-                settings.retention(),
-                dropped::inc);
+        return new NotificationLog(entries, loop, settings.retention(), dropped::inc);
     }
 
     private AlertStore openAlerts(
@@ -286,7 +289,7 @@ public final class AlertPipeline {
                 registry);
     }
 
-    private Backlog openBacklog(PrometheusRegistry registry) {
+    private Backlog openBacklog(MutedResolutions muted, PrometheusRegistry registry) {
         return new Backlog(
                 new Backlog.Parts(
                         loop,
@@ -294,6 +297,7 @@ public final class AlertPipeline {
                         missed,
                         holds,
                         exemptions,
+                        muted,
                         alerts,
                         (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),
                         silences,

@@ -844,6 +844,34 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    /// The notification of the second instance replaces the group's log entry.
+    @Test
+    void soIsOneWhoseGroupHasBeenNotifiedSince() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(150);
+        send(a, ended("Host", 0, 150));
+        advanceTo(300);
+        send(a, firing("Site", 100));
+        advanceTo(400);
+        Labels second = labels("Host").with("instance", "2");
+        send(a, new Alert(second, Labels.EMPTY, at(400), at(3_600), at(400), "", false));
+        for (int minute = 0; minute < 5; minute++) {
+            hold(a, "Site", 100, 400);
+            world.advance(60);
+        }
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 400");
+
+        send(a, ended("Site", 100, 101));
+        world.advance(900);
+
+        assertThat(pagesOf("Host"))
+                .filteredOn(page -> !page.equals("Host 400"))
+                .containsExactly("Host 0", "Host 0-150");
+    }
+
     private List<String> pagesOf(String name) {
         return received.stream().filter(each -> each.contains(name)).toList();
     }

@@ -63,6 +63,7 @@ public final class Backlog implements AlertStore.Listener {
             BacklogTable table,
             Holds holds,
             MuteExemptions exemptions,
+            MutedResolutions mutedResolutions,
             AlertStore alerts,
             Writer writer,
             Silences silences,

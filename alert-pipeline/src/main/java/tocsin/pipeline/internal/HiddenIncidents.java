@@ -11,9 +11,11 @@ import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.EndedSources.Lifetime;
 import tocsin.routing.Route;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
@@ -162,21 +165,25 @@ final class HiddenIncidents {
         lastIncidents.clear();
         late.stream().filter(this::isQueued).forEach(this::foundLate);
         Instant now = parts.loop().now();
+        Set<Fingerprint> reopened =
+                reopen(
+                        stored.stream()
+                                .filter(each ->
+                                        each.isResolved(now) && doubted.test(each.endingAt(now)))
+                                .toList(),
+                        truth);
         for (Alert alert : stored) {
             Fingerprint id = alert.fingerprint();
             if (!alert.isResolved(now)) {
                 if (!isQueued(id) && (late.contains(id) || doubted.test(alert))) {
                     judgeOpen(alert, truth);
                 }
-                continue;
-            }
-            boolean reopened = doubted.test(alert.endingAt(now)) && reopen(alert, truth);
-            if (certain.contains(id) || alert.endsAt().isAfter(since)) {
+            } else if (certain.contains(id) || alert.endsAt().isAfter(since)) {
                 int before =
                         certain.contains(id)
                                 ? Integer.MAX_VALUE
                                 : skipsBefore(alert, belief).size();
-                judgeEnded(alert, truth, before, reopened);
+                judgeEnded(alert, truth, before, reopened.contains(id));
             }
         }
     }
@@ -196,19 +203,32 @@ final class HiddenIncidents {
         }
     }
 
-    /// Has a muted resolution sent after all, if nothing muted the real end of its incident.
-    /// Returns whether there was one.
-    private boolean reopen(Alert ended, PastMuting truth) {
-        NotificationLog log = parts.notifications().log();
-        boolean any = false;
-        for (Route route : routes(ended)) {
-            if (!truth.mutesEnd(ended, route)) {
-                for (LogKey key : parts.routing().get().keys(route, ended).toList()) {
-                    any |= log.reopen(key, ended.fingerprint(), route.repeatInterval());
-                }
+    /// Has the muted resolutions of incidents sent after all, if nothing muted their real ends.
+    /// Returns the alerts that had one.
+    private Set<Fingerprint> reopen(List<Alert> ended, PastMuting truth) {
+        record Target(LogKey key, Duration repeatInterval) {}
+        var due = new LinkedHashMap<Target, Set<Fingerprint>>();
+        for (Alert alert : ended) {
+            for (Route route : routes(alert)) {
+                parts.routing()
+                        .get()
+                        .keys(route, alert)
+                        .filter(key -> parts.mutedResolutions().contains(key, alert))
+                        .filter(_ -> !truth.mutesEnd(alert, route))
+                        .map(key -> new Target(key, route.repeatInterval()))
+                        .forEach(target ->
+                                due.computeIfAbsent(target, _ -> new HashSet<>())
+                                        .add(alert.fingerprint()));
             }
         }
-        return any;
+        NotificationLog log = parts.notifications().log();
+        due.forEach((target, alerts) ->
+                log.doubt(
+                        target.key(),
+                        log.basis(target.key(), Set.of()),
+                        alerts,
+                        target.repeatInterval()));
+        return due.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     private List<Route> unaware(Alert alert) {
