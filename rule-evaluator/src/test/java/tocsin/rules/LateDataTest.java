@@ -763,6 +763,23 @@ class LateDataTest {
                 .containsExactly("195", "195", "195");
     }
 
+    @Test
+    void aRewindFindsNoIncidentInResultsThatAReloadLeftHalfCorrected() {
+        cluster.scrape(LOAD, high(240, 390), stall(200, 440));
+        String groups =
+                "groups: [{name: r, limit: %d, rules: [{record: copy, expr: load}]}, {name: g,"
+                        + " rules: [{alert: High, expr: copy == 1}]}]";
+        member.load("rules.yml", groups.formatted(10));
+        passUntil(439);
+        cluster.pace = () -> Duration.ofMillis(200);
+        passUntil(444);
+
+        member.load("rules.yml", groups.formatted(20));
+        passUntil(600);
+
+        assertThat(pages()).containsExactly("255-405");
+    }
+
     /// The samples that it has missed follow a second after the heal.
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c"})

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,15 +169,17 @@ final class RewindRound {
 
     /// Takes the next step, or finishes the groups that have none left.
     void advance() {
-        Optional<Cursor> oldest = nextCursor();
+        abandon(cursor -> !cursor.isValid());
+        Optional<Cursor> oldest =
+                cursors.stream()
+                        .filter(Cursor::hasStep)
+                        .min(Comparator.comparing(cursor -> cursor.next));
         if (oldest.isPresent()) {
             step(oldest.get());
             return;
         }
         for (Cursor cursor : List.copyOf(cursors)) {
-            if (!cursor.isValid()) {
-                abandon(cursor);
-            } else if (!cursor.scheduler.isEvaluating() || cursor.scheduler.isSlow()) {
+            if (!cursor.scheduler.isEvaluating() || cursor.scheduler.isSlow()) {
                 finish(cursor);
             }
         }
@@ -186,19 +189,6 @@ final class RewindRound {
             onEnd.run();
         } else {
             context.loop().after(context.timing().rewinding().checkInterval(), this::advance);
-        }
-    }
-
-    private Optional<Cursor> nextCursor() {
-        while (true) {
-            Optional<Cursor> oldest =
-                    cursors.stream()
-                            .filter(Cursor::hasStep)
-                            .min(Comparator.comparing(cursor -> cursor.next));
-            if (oldest.isEmpty() || oldest.get().isValid()) {
-                return oldest;
-            }
-            abandon(oldest.get());
         }
     }
 
@@ -243,10 +233,22 @@ final class RewindRound {
         toSend.clear();
     }
 
-    /// Leaves the rules to a later rewind, after a reload or a change of owner.
-    private void abandon(Cursor cursor) {
-        cursor.rules.forEach(key -> queue.mark(lane, key, Objects.requireNonNull(rules.get(key))));
-        remove(cursor);
+    /// Leaves groups to a later rewind, after a reload or a change of owner. Those that read their
+    /// results go with them, or they would find incidents in results that are half corrected.
+    private void abandon(Predicate<Cursor> selected) {
+        var readers = new HashSet<String>();
+        for (Cursor cursor : cursors.stream().filter(selected).toList()) {
+            for (String key : cursor.rules) {
+                queue.mark(lane, key, Objects.requireNonNull(rules.get(key)));
+                queue.index().get(key).stream()
+                        .flatMap(entry -> queue.index().readers(entry.rule()).stream())
+                        .forEach(reader -> readers.add(reader.entry().rule().key()));
+            }
+            remove(cursor);
+        }
+        if (!readers.isEmpty()) {
+            abandon(cursor -> cursor.rules.stream().anyMatch(readers::contains));
+        }
     }
 
     private void remove(Cursor cursor) {
