@@ -1,10 +1,8 @@
 package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,19 +94,11 @@ class InvariantsTest {
         "CRASHES, 11332",
         "CRASHES, 20438",
         "CRASHES, 20627",
+        "CRASHES, 30491",
         "PUNCTUAL, 31687"
     })
     void regressionSeedsPass(Mode mode, int seed) {
         Seeded.forSeed(seed, Trial::new, trial -> check(mode, trial));
-    }
-
-    /// This fault is not fixed. A member restarts while a sender lags, and the rewind on the
-    /// samples so far withdraws a page that the backlog then confirms.
-    @Test
-    @Tag("soak")
-    void aRewindBeforeTheBacklogCanResolveAPageEarly() {
-        assertThatThrownBy(() -> regressionSeedsPass(Mode.CRASHES, 30491))
-                .hasMessageContaining("early resolutions");
     }
 
     @ParameterizedTest

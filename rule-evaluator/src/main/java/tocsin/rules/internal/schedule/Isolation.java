@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.time.Deadline;
 
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class Isolation {
     private final Consumer<Instant> onReached;
     private final Deadline rejoinWait;
     private Optional<Instant> majorityLostAt = Optional.empty();
-    private Optional<Instant> rejoinedAt = Optional.empty();
+    private Optional<Span> lastPartition = Optional.empty();
     private Optional<Instant> cutOffSince = Optional.empty();
     private Optional<Instant> resumesAt = Optional.empty();
     private Optional<Instant> alertStart = Optional.empty();
@@ -54,12 +55,13 @@ final class Isolation {
             resumesAt = Optional.empty();
             lost.ifPresent(at -> {
                 rejoinWait.restart();
-                rejoinedAt = Optional.of(now);
-                onReached.accept(
+                Instant since =
                         cutOffSince
                                 .filter(at::isAfter)
                                 .orElse(at)
-                                .minus(context.timing().senderSilence()));
+                                .minus(context.timing().senderSilence());
+                lastPartition = Optional.of(new Span(since, now));
+                onReached.accept(since);
             });
             cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());
             return;
@@ -98,9 +100,9 @@ final class Isolation {
         return cutOffSince;
     }
 
-    Optional<Instant> rejoinedAt() {
+    Optional<Span> lastPartition() {
         update();
-        return rejoinedAt;
+        return lastPartition;
     }
 
     /// Whether it has just regained the majority, so that its peers' samples are to come.

@@ -12,6 +12,7 @@ import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.MapWrites;
 import tocsin.rules.internal.replicated.RewindStatus;
 import tocsin.rules.internal.replicated.RewindStatusSchema;
@@ -269,8 +270,8 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public Optional<Instant> rejoinedAt() {
-        return isolation.rejoinedAt();
+    public Optional<Span> lastPartition() {
+        return isolation.lastPartition();
     }
 
     @Override

@@ -243,7 +243,7 @@ public final class AlertingRules {
                         caughtUpAt,
                         tolerance,
                         late.isInMajority(),
-                        late.rejoinedAt(),
+                        late.lastPartition(),
                         rule.state().unconfirmedSince());
         return new Comparison(
                 ledger,

@@ -3,6 +3,7 @@ package tocsin.rules.internal.state;
 import tocsin.labels.Labels;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
 
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +33,8 @@ public interface LateSamples {
         return true;
     }
 
-    /// When this member last regained the majority.
-    default Optional<Instant> rejoinedAt() {
+    /// From when this member may have lacked samples until it last regained the majority.
+    default Optional<Span> lastPartition() {
         return Optional.empty();
     }
 

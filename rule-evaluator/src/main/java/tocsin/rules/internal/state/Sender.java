@@ -65,7 +65,7 @@ final class Sender {
     ///   before
     /// @param tolerance how long a resolution may be held
     /// @param inMajority whether this member reaches a majority, and so gets all samples
-    /// @param rejoinedAt when it last regained the majority
+    /// @param lastPartition when it last had none
     /// @param unconfirmedSince later messages may have been lost with the previous owner
     record Situation(
             Occasion occasion,
@@ -74,7 +74,7 @@ final class Sender {
             Optional<Instant> caughtUpAt,
             Duration tolerance,
             boolean inMajority,
-            Optional<Instant> rejoinedAt,
+            Optional<Span> lastPartition,
             Instant unconfirmedSince) {}
 
     /// What to send for an entry.
@@ -256,23 +256,30 @@ final class Sender {
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
         Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
-        Instant end =
-                own.isEmpty() ? before.map(Held::end).orElse(situation.at()) : own.getLast().end();
-        Optional<Held> hold = hold(end, before);
-        if (own.isEmpty() && situation.occasion() == Occasion.REWIND) {
-            // Without a length, it inhibits none of the incidents that the rewind has found.
-            change(Kind.RESOLVED, entry, new Closed(entry.start().plusMillis(1), true));
-        } else if (hold.isPresent()) {
+        Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
+        boolean extra = end.equals(entry.start().plusMillis(1));
+        // An extra page must not overtake a real incident.
+        Optional<Held> hold =
+                hold(end, before)
+                        .filter(_ -> !extra || fold.ended().stream().noneMatch(this::isUnknown));
+        if (hold.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
             refresh(entry, hold.get(), start);
-            return;
         } else {
             change(
-                    mayNotHavePaged(entry, end) ? Kind.MISSED : Kind.RESOLVED,
+                    !extra && mayNotHavePaged(entry, end) ? Kind.MISSED : Kind.RESOLVED,
                     withStart(entry, start),
-                    new Closed(end, false));
+                    new Closed(end, extra));
+            sendMissed(Kind.MISSED);
         }
-        sendMissed(Kind.MISSED);
+    }
+
+    /// An alert that a rewind finds never to have fired gets no length, so that it inhibits none of
+    /// the incidents that the rewind has found.
+    private Instant endWithoutIncident(LedgerEntry entry, Optional<Held> before) {
+        return situation.occasion() == Occasion.REWIND
+                ? entry.start().plusMillis(1)
+                : before.map(Held::end).orElse(situation.at());
     }
 
     private Optional<Held> hold(Instant end, Optional<Held> before) {
@@ -281,7 +288,7 @@ final class Sender {
             return Optional.empty();
         }
         Duration tolerance = situation.tolerance();
-        Instant until = later(end, toleranceFrom(before).orElse(end)).plus(tolerance);
+        Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
         Instant limit =
                 awaitsPeers() ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold())) : until;
         return Optional.of(new Held(end, until))
@@ -290,11 +297,16 @@ final class Sender {
 
     /// If an incident ended while no member could evaluate it, its senders may have been shut out
     /// too, so the tolerance runs from the return. Nothing renews a hold that has begun.
-    private Optional<Instant> toleranceFrom(Optional<Held> before) {
+    private Optional<Instant> toleranceFrom(Instant end, Optional<Held> before) {
         return before.isPresent()
                 ? before.map(held -> held.until().minus(situation.tolerance()))
                         .filter(before.get().end()::isBefore)
-                : Stream.of(situation.caughtUpAt(), situation.rejoinedAt())
+                : Stream.of(
+                                situation.caughtUpAt(),
+                                situation
+                                        .lastPartition()
+                                        .filter(partition -> partition.start().isBefore(end))
+                                        .map(Span::end))
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder());
     }
@@ -303,7 +315,7 @@ final class Sender {
     private boolean awaitsPeers() {
         Instant recently = situation.at().minus(RuleTiming.DEFAULT.rewinding().currentAge());
         return !situation.inMajority()
-                || situation.rejoinedAt().filter(recently::isBefore).isPresent();
+                || situation.lastPartition().map(Span::end).filter(recently::isBefore).isPresent();
     }
 
     /// Whether the pipeline may have seen too little of an incident to notify it: its start may be

@@ -83,6 +83,7 @@ class SenderTest {
                 + message.entry().status().getClass().getSimpleName();
     }
 
+    /// A partition has lasted 60.
     private static Sender.Situation at100(
             Sender.Occasion occasion, boolean inMajority, Optional<Instant> rejoinedAt) {
         return new Sender.Situation(
@@ -92,7 +93,7 @@ class SenderTest {
                 Optional.empty(),
                 Duration.ofSeconds(60),
                 inMajority,
-                rejoinedAt,
+                rejoinedAt.map(time -> new Span(time.minusSeconds(60), time)),
                 Instant.MAX);
     }
 
@@ -153,6 +154,7 @@ class SenderTest {
                     70 | 130 | true  |    |
                     30 | 120 | true  |    | 120
                        |     | true  | 60 | 120
+                       |     | true  | 95 |  90
                     """)
     void nothingRenewsAHoldButItDoesNotEndWithoutPeers(
             Long heldEnd, Long heldUntil, boolean inMajority, Long rejoinedAt, Long until) {
@@ -205,16 +207,24 @@ class SenderTest {
                 .containsExactly(kind);
     }
 
-    @Test
-    void anAlertThatNeverFiredIsNotHeld() {
-        assertThat(
-                        Sender.decide(
-                                new Sender.Fold(Optional.empty(), List.of()),
-                                List.of(LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10))),
-                                Sender.Input.OVERDUE,
-                                at100(Sender.Occasion.REWIND, true, Optional.empty())))
+    /// The page began at 70. The samples that are still missing may confirm it.
+    @ParameterizedTest
+    @CsvSource({
+        "COMPLETE, false, RESOLVED 70 Closed",
+        "OVERDUE, false, OPEN 70 Held",
+        "OVERDUE, true, RESOLVED 70 Closed;MISSED 10 Closed"
+    })
+    void anAlertThatNeverFiredIsHeldUnlessARealIncidentWaits(
+            Sender.Input input, boolean waits, String messages) {
+        var fold =
+                new Sender.Fold(
+                        Optional.empty(), waits ? List.of(new Span(at(10), at(30))) : List.of());
+        var sent = LedgerEntry.of(at(70), new LedgerEntry.Open(), at(70));
+        var situation = at100(Sender.Occasion.REWIND, true, Optional.empty());
+
+        assertThat(Sender.decide(fold, List.of(sent), input, situation))
                 .extracting(SenderTest::describe)
-                .containsExactly("RESOLVED 10 Closed");
+                .containsExactly(messages.split(";"));
     }
 
     @Test
