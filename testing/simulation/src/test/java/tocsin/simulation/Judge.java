@@ -228,13 +228,26 @@ final class Judge {
                 ofAlert.stream().filter(page -> page.asStated().overlaps(incident)).toList();
         for (Page page : own) {
             if (page.last().end().isPresent()
-                    && page.closed().plus(MAX_SKEW).isBefore(incident.end())) {
+                    && page.closed().plus(MAX_SKEW).isBefore(incident.end())
+                    && !outlastedTolerance(page)) {
                 report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
             }
         }
         if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
+    }
+
+    /// Whether a page was held for the whole tolerance, and one fault kept samples away throughout.
+    private boolean outlastedTolerance(Page page) {
+        Instant ended = page.asStated().end();
+        Instant held = ended.plus(tolerance);
+        return page.closed().isAfter(held)
+                && disturbances.stream()
+                        .anyMatch(each ->
+                                each.delaysSamples()
+                                        && each.from().isBefore(ended.plus(slack))
+                                        && each.to().isAfter(held));
     }
 
     /// The start of the first part of an incident that is not inhibited, and is too long to fall
@@ -361,11 +374,27 @@ final class Judge {
             Received first = last.put(List.of(second.receiver(), second.group()), second);
             if (first != null
                     && first.alerts().equals(second.alerts())
+                    && !beganAgainInPartition(first, second)
                     && disturbances.stream()
                             .noneMatch(each -> each.excusesRepeating(first.sender(), first.at()))) {
                 report(Kind.DUPLICATE, "%s and %s", first, second);
             }
         }
+    }
+
+    /// Whether the second notification is that of a new incident. It can have the start of the last
+    /// one, if one side of a partition has held that until the alert fired again.
+    private boolean beganAgainInPartition(Received first, Received second) {
+        return incidents.stream()
+                .filter(each ->
+                        each.start().isAfter(first.at())
+                                && each.start().isBefore(second.at())
+                                && isPartitioned(each.start(), Duration.ZERO))
+                .anyMatch(each ->
+                        second.alerts().stream()
+                                .anyMatch(alert ->
+                                        alert.end().isEmpty()
+                                                && alert.labels().equals(each.labels())));
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.

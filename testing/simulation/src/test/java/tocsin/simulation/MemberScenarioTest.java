@@ -43,7 +43,8 @@ final class MemberScenarioTest {
     /// just after an evaluation, and a group moves before its last results do. In the next six, an
     /// alert is inhibited when its backlog arrives, both sides of a partition resolve an incident,
     /// hold its source or hold it before its flush, and a starved member misses corrections. In the
-    /// last two, an extra page mutes a resolution.
+    /// next three, an extra page mutes a resolution. After the last three partitions, a group moves
+    /// during a rewind, an extra page has ended a hold, and the sides disagree on an alert's start.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -61,7 +62,11 @@ final class MemberScenarioTest {
         "PARTITION, 233",
         "STARVATION, 21",
         "LAG, 120",
-        "CRASHES_AND_LAG, 138"
+        "CRASHES_AND_LAG, 138",
+        "LAG, 123",
+        "PARTITION, 83",
+        "PARTITION, 152",
+        "PARTITION, 230"
     })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
@@ -74,12 +79,8 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    LAG        | 123 | LATE_RESOLUTION  | a group forgets a muted resolution
-                    PARTITION  |  83 | EARLY_RESOLUTION | both sides lack samples beyond the tolerance
-                    PARTITION  | 152 | LATE_RESOLUTION  | an extra page starts a hold again
-                    PARTITION  | 230 | DUPLICATE        | a page is repeated after the heal
-                    STARVATION |   7 | WRONG_RECORD     | a short stall splits a scrape
-                    CLOCK_SKEW |  26 | WRONG_RECORD     | a step of a clock splits a scrape
+                    STARVATION |  7 | WRONG_RECORD     | a short stall splits a scrape
+                    CLOCK_SKEW | 26 | WRONG_RECORD     | a step of a clock splits a scrape
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
