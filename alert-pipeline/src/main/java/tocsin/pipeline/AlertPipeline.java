@@ -191,7 +191,8 @@ public final class AlertPipeline {
                 new Holds(
                         parts.replication().open(new HoldSchema(), loop),
                         loop::now,
-                        this::isSource);
+                        this::isSource,
+                        settings.alerts().memory());
         this.exemptions =
                 new MuteExemptions(
                         parts.replication().open(new ExemptionSchema(), loop), loop::now);

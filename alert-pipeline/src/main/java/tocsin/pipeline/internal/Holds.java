@@ -4,6 +4,8 @@ import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.memory.Footprint;
+import tocsin.memory.MemoryPool;
 import tocsin.pipeline.internal.EndedSources.Lifetime;
 import tocsin.pipeline.internal.HoldSchema.Gap;
 import tocsin.pipeline.internal.HoldSchema.Hold;
@@ -30,16 +32,34 @@ public final class Holds {
 
     private static final int MAX_GAPS = 120;
 
+    private static final String OWNER = "held alerts";
+    private static final long HOLD_BYTES = 300;
+    private static final long GAP_BYTES = 70;
+
     private final ReplicatedMap<Fingerprint, Hold> map;
     private final InstantSource clock;
     private final Predicate<Labels> isSource;
 
     /// @param isSource whether an alert can inhibit another
     public Holds(
-            ReplicatedMap<Fingerprint, Hold> map, InstantSource clock, Predicate<Labels> isSource) {
+            ReplicatedMap<Fingerprint, Hold> map,
+            InstantSource clock,
+            Predicate<Labels> isSource,
+            MemoryPool memory) {
         this.map = map;
         this.clock = clock;
         this.isSource = isSource;
+        map.forEach((_, hold) -> memory.add(OWNER, size(hold)));
+        map.watch((_, before, after) ->
+                memory.add(
+                        OWNER,
+                        after.map(Holds::size).orElse(0L) - before.map(Holds::size).orElse(0L)));
+    }
+
+    private static long size(Hold hold) {
+        return HOLD_BYTES
+                + GAP_BYTES * hold.gaps().size()
+                + hold.leftOut().stream().mapToLong(Footprint::of).sum();
     }
 
     /// Holds an alert, given with the end that it would get.
