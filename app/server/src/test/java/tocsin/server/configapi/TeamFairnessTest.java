@@ -33,9 +33,8 @@ import java.util.stream.IntStream;
 /// On three processes, the tenant `shop` does one harmful thing after another, and undoes none.
 /// Neither it nor `bank` has a limit. The bank's pages must stay on time, and it must be able to
 /// change its configuration. It measures real time, so it needs a quiet machine. With fewer cores
-/// than members, it fails in the storm: their full garbage collections coincide, and a page can
-/// take more than a minute. Each of the shop's rules adds to the heap a copy of the labels of all
-/// its series, without the tenant's.
+/// than members, it fails from the label explosion on: the shop's rules take half a core on each
+/// member, and garbage collection much of the rest.
 @Tag("soak")
 class TeamFairnessTest {
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
