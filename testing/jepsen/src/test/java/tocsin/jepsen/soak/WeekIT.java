@@ -20,6 +20,7 @@ import tocsin.jepsen.process.WebhookSink;
 import tocsin.jepsen.process.WriteRequest;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -188,7 +189,12 @@ final class WeekIT {
                         "s" + pod % 10);
             }
         }
-        Http.postSamples(member.uri("/api/v1/write"), request.body()).required();
+        try {
+            Http.postSamples(member.uri("/api/v1/write"), request.body()).required();
+        } catch (UncheckedIOException _) {
+            // A step of the clock times out the idle connection, perhaps just as it is reused.
+            Http.postSamples(member.uri("/api/v1/write"), request.body()).required();
+        }
     }
 
     private static void postAlerts(Member member, int hour, Instant now) {
