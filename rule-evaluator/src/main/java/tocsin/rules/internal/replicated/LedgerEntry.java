@@ -53,6 +53,12 @@ public record LedgerEntry(
         return alert.lastSentAt().filter(updatedAt::isBefore).orElse(updatedAt);
     }
 
+    /// The end that it gets if a rewind shows that it never fired. Having next to no length, it
+    /// inhibits none of the incidents that the rewind has found.
+    public Instant withdrawnEnd() {
+        return start.plusMillis(1);
+    }
+
     /// Whether it is firing for its receivers.
     public boolean isOpen() {
         return !(status instanceof Closed);

@@ -257,7 +257,7 @@ final class Sender {
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
         Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
         Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
-        boolean extra = end.equals(entry.start().plusMillis(1));
+        boolean extra = end.equals(entry.withdrawnEnd());
         // An extra page must not overtake a real incident.
         Optional<Held> hold =
                 hold(end, before)
@@ -274,11 +274,9 @@ final class Sender {
         }
     }
 
-    /// An alert that a rewind finds never to have fired gets no length, so that it inhibits none of
-    /// the incidents that the rewind has found.
     private Instant endWithoutIncident(LedgerEntry entry, Optional<Held> before) {
         return situation.occasion() == Occasion.REWIND
-                ? entry.start().plusMillis(1)
+                ? entry.withdrawnEnd()
                 : before.map(Held::end).orElse(situation.at());
     }
 
