@@ -92,10 +92,11 @@ public interface SeriesSource {
         public static final Selection EMPTY = new Selection(List.of(), List.of());
     }
 
-    /// One series. Its identity is stable: the same object stands for the same series in later
-    /// selections.
+    /// One series. An object stands for the same series in every selection that has it, but a new
+    /// selection may have a new object for a series.
     interface Series {
-        /// The labels, metric name included; the same object each time.
+        /// The labels, metric name included. They never change. A source that hides or adds a label
+        /// derives them at each call.
         Labels labels();
 
         /// Whether it may have samples in `(fromExclusive, toInclusive]`, without reading them.
