@@ -826,14 +826,7 @@ final class MissedIncidentsTest {
     void aResolutionThatOnlyAnExtraPageHasMutedIsSent(int realEnd, String pages) {
         Member a = start("a");
         Member b = start("b");
-        send(b, firing("Host", 0));
-        advanceTo(100);
-        send(a, firing("Site", 100));
-        advanceTo(150);
-        send(b, ended("Host", 0, 150));
-        advanceTo(300);
-        send(a, firing("Site", 100));
-        advanceTo(400);
+        resolveHostWhileSiteFires(b, a);
 
         send(a, ended("Site", 100, realEnd));
         for (int minute = 0; minute < 10; minute++) {
@@ -848,14 +841,7 @@ final class MissedIncidentsTest {
     @Test
     void soIsOneWhoseGroupHasBeenNotifiedSince() {
         Member a = start("a");
-        send(a, firing("Host", 0));
-        advanceTo(100);
-        send(a, firing("Site", 100));
-        advanceTo(150);
-        send(a, ended("Host", 0, 150));
-        advanceTo(300);
-        send(a, firing("Site", 100));
-        advanceTo(400);
+        resolveHostWhileSiteFires(a, a);
         Labels second = labels("Host").with("instance", "2");
         send(a, new Alert(second, Labels.EMPTY, at(400), at(3_600), at(400), "", false));
         for (int minute = 0; minute < 5; minute++) {
@@ -870,6 +856,17 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host"))
                 .filteredOn(page -> !page.equals("Host 400"))
                 .containsExactly("Host 0", "Host 0-150");
+    }
+
+    private void resolveHostWhileSiteFires(Member ofHost, Member ofSite) {
+        send(ofHost, firing("Host", 0));
+        advanceTo(100);
+        send(ofSite, firing("Site", 100));
+        advanceTo(150);
+        send(ofHost, ended("Host", 0, 150));
+        advanceTo(300);
+        send(ofSite, firing("Site", 100));
+        advanceTo(400);
     }
 
     private List<String> pagesOf(String name) {
