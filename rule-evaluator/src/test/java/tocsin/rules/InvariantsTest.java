@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /// Compares random rules over random samples with the plain fold. Without a fault, that is the fold
 /// over the samples that had arrived, and with one, over the complete samples.
@@ -360,23 +359,11 @@ class InvariantsTest {
             }
         }
 
-        /// A hold needs evidence. There is none if an alert only lacks samples of series whose
-        /// interval is unknown, or irregular and not yet over.
         private boolean endedUnwarned(Page page) {
-            Map<Labels, Long> lacking =
-                    withheld.tailMap(page.resolved).values().stream()
-                            .flatMap(List::stream)
-                            .filter(sample ->
-                                    !Instant.ofEpochMilli(sample.timestampMillis())
-                                            .isAfter(page.end))
-                            .filter(sample -> workload.reads(page.labels, sample.labels()))
-                            .collect(
-                                    Collectors.toMap(
-                                            Sample::labels, Sample::timestampMillis, Math::min));
-            return !lacking.isEmpty()
-                    && lacking.entrySet().stream()
-                            .noneMatch(first ->
-                                    workload.isMissed(first.getKey(), first.getValue(), page.end));
+            return workload.lacksWithoutEvidence(
+                    page.labels,
+                    page.end,
+                    withheld.tailMap(page.resolved).values().stream().flatMap(List::stream));
         }
 
         void assertEveryIncidentIsPaged() {

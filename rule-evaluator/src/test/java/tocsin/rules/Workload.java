@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Random rules and samples. Series come and go, with and without stale markers, have gaps, and are
@@ -145,8 +147,25 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
                 .toList();
     }
 
+    /// A hold needs evidence. There is none if an alert only lacks samples of series whose interval
+    /// is unknown, or irregular and not yet over.
+    ///
+    /// @param withheld the samples that had not arrived when the evaluation for `at` ran
+    public boolean lacksWithoutEvidence(Labels alert, Instant at, Stream<Sample> withheld) {
+        Map<Labels, Long> firstLacking =
+                withheld.filter(sample ->
+                                !Instant.ofEpochMilli(sample.timestampMillis()).isAfter(at))
+                        .filter(sample -> reads(alert, sample.labels()))
+                        .collect(
+                                Collectors.toMap(
+                                        Sample::labels, Sample::timestampMillis, Math::min));
+        return !firstLacking.isEmpty()
+                && firstLacking.entrySet().stream()
+                        .noneMatch(first -> isMissed(first.getKey(), first.getValue(), at));
+    }
+
     /// Whether an alert's rule reads a series of its own site and host, if it has any.
-    boolean reads(Labels alert, Labels series) {
+    private boolean reads(Labels alert, Labels series) {
         String name = "alert: " + alert.get(Labels.ALERT_NAME);
         return rules.lines()
                         .anyMatch(rule ->
@@ -158,7 +177,7 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
     }
 
     /// Whether the earlier samples of a series show at `at` that the one of this time is missing.
-    boolean isMissed(Labels series, long timestamp, Instant at) {
+    private boolean isMissed(Labels series, long timestamp, Instant at) {
         List<Long> ages =
                 samples().stream()
                         .filter(other -> other.labels().equals(series))

@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /// Compares what receivers got with the incidents of the plain fold. It knows only the route
-/// timers, the inhibition and the [Disturbance]s, and nothing of a member's state.
+/// timers, the inhibition, the [Disturbance]s and what senders had delivered, and nothing of a
+/// member's state.
 final class Judge {
 
     /// From an evaluation's start until its result has reached every pipeline and a receiver.
@@ -111,6 +113,7 @@ final class Judge {
 
     private final List<Incident> incidents;
     private final List<Disturbance> disturbances;
+    private final BiPredicate<Labels, Instant> lackedWithoutEvidence;
     private final List<Received> received;
     private final Duration slack;
     private final Duration tolerance;
@@ -118,18 +121,22 @@ final class Judge {
     private final List<Page> pages = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
 
+    /// @param lackedWithoutEvidence whether an alert's evaluation lacked samples, and nothing
+    ///   showed it. Its resolution is then not held
     /// @param settle how long after its time an evaluation starts
     /// @param tolerance by how much a resolution may be late
     /// @param end when the senders stopped; what arrived later is not judged
     Judge(
             List<Incident> incidents,
             List<Disturbance> disturbances,
+            BiPredicate<Labels, Instant> lackedWithoutEvidence,
             List<Received> received,
             Duration settle,
             Duration tolerance,
             Instant end) {
         this.slack = settle.plus(DELIVERY);
         this.tolerance = tolerance;
+        this.lackedWithoutEvidence = lackedWithoutEvidence;
         this.incidents =
                 incidents.stream()
                         .sorted(
@@ -225,7 +232,11 @@ final class Judge {
                     }
                 });
         List<Page> own =
-                ofAlert.stream().filter(page -> page.asStated().overlaps(incident)).toList();
+                ofAlert.stream()
+                        .filter(page ->
+                                page.asStated().overlaps(incident)
+                                        && !endedWithoutEvidence(page, incident))
+                        .toList();
         for (Page page : own) {
             if (page.last().end().isPresent()
                     && page.closed().plus(MAX_SKEW).isBefore(incident.end())
@@ -236,6 +247,12 @@ final class Judge {
         if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
+    }
+
+    private boolean endedWithoutEvidence(Page page, Incident incident) {
+        Instant ended = page.asStated().end();
+        return ended.isBefore(incident.end())
+                && lackedWithoutEvidence.test(incident.labels(), ended);
     }
 
     /// Whether a page was held for the whole tolerance, and one fault kept samples away throughout.

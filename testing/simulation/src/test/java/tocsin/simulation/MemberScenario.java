@@ -175,7 +175,14 @@ final class MemberScenario {
                         .orElse(faults == Faults.STARVATION ? MAX_SETTLE : BATCHING);
         List<Judge.Violation> violations =
                 new ArrayList<>(
-                        new Judge(oracle.incidents, disturbances, received, settle, TOLERANCE, end)
+                        new Judge(
+                                        oracle.incidents,
+                                        disturbances,
+                                        (alert, at) -> lackedWithoutEvidence(alert, at, settle),
+                                        received,
+                                        settle,
+                                        TOLERANCE,
+                                        end)
                                 .violations());
         if (faults == Faults.NONE || faults.untidy.isPresent()) {
             cluster.live().values().stream()
@@ -197,6 +204,13 @@ final class MemberScenario {
                                                         name + ": " + line))));
         return new Verdict(
                 violations, received, workload + lines(disturbances) + lines(oracle.incidents));
+    }
+
+    /// The second after the settle time covers its margin and the network.
+    private boolean lackedWithoutEvidence(Labels alert, Instant at, Duration settle) {
+        Instant evaluated = at.plus(settle).plusSeconds(1);
+        return workload.lacksWithoutEvidence(
+                alert, at, senders.stream().flatMap(sender -> sender.acceptedAfter(evaluated)));
     }
 
     /// Returns the samples for the reference, by the earliest evaluation time that sees them.

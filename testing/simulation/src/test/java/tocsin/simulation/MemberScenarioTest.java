@@ -43,8 +43,9 @@ final class MemberScenarioTest {
     /// just after an evaluation, and a group moves before its last results do. In the next six, an
     /// alert is inhibited when its backlog arrives, both sides of a partition resolve an incident,
     /// hold its source or hold it before its flush, and a starved member misses corrections. In the
-    /// next three, an extra page mutes a resolution. After the last three partitions, a group moves
+    /// next three, an extra page mutes a resolution. After the next three partitions, a group moves
     /// during a rewind, an extra page has ended a hold, and the sides disagree on an alert's start.
+    /// In the last case, a series with one sample stalls, which is no evidence for a hold.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -66,7 +67,8 @@ final class MemberScenarioTest {
         "LAG, 123",
         "PARTITION, 83",
         "PARTITION, 152",
-        "PARTITION, 230"
+        "PARTITION, 230",
+        "CRASHES_AND_LAG, 2001"
     })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {

@@ -7,8 +7,11 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Sends samples through a load balancer as Prometheus does: in order, one request at a time, and
 /// again until a member has accepted them.
@@ -19,6 +22,7 @@ final class SimSender {
     private final SimCluster cluster;
     private final RandomGenerator random;
     private final ArrayDeque<Sample> queue = new ArrayDeque<>();
+    private final NavigableMap<Instant, List<Sample>> accepted = new TreeMap<>();
     private boolean sending;
     private boolean stalled;
 
@@ -48,6 +52,11 @@ final class SimSender {
                 });
     }
 
+    /// The samples that no member had accepted yet at a time, and one did later.
+    Stream<Sample> acceptedAfter(Instant time) {
+        return accepted.tailMap(time, false).values().stream().flatMap(List::stream);
+    }
+
     private void next() {
         if (sending || stalled || queue.isEmpty()) {
             return;
@@ -69,6 +78,8 @@ final class SimSender {
                                 throw new IllegalStateException(
                                         member.name() + " refused " + refused);
                             }
+                            accepted.computeIfAbsent(cluster.time.now(), _ -> new ArrayList<>())
+                                    .addAll(batch);
                             sending = false;
                             next();
                         });
