@@ -226,17 +226,22 @@ final class Sender {
         return after;
     }
 
-    /// The pipeline needs the real start to judge the missed incidents that the alert inhibits.
+    /// The pipeline needs the real start to judge the missed incidents that the alert inhibits. It
+    /// judges a late alert in memory, so a new owner asks for that again.
     private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
         LedgerEntry known = withStart(entry, foldStart);
+        Kind kind =
+                !known.equals(entry) || (wasSentLate(entry) && isUnconfirmed(entry.updatedAt()))
+                        ? Kind.FOUND_LATE
+                        : Kind.OPEN;
         if (known.equals(entry)
                 && entry.status().equals(status)
                 && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
-            repeat(Kind.OPEN, entry);
+            repeat(kind, entry);
         } else if (wentOnWhileHeld(entry, status)) {
             change(Kind.FOUND_LATE, known.resumedAt(situation.now()), status);
         } else {
-            change(known.equals(entry) ? Kind.OPEN : Kind.FOUND_LATE, known, status);
+            change(kind, known, status);
         }
     }
 
@@ -320,16 +325,16 @@ final class Sender {
     /// lost, it was held while it fired, or it was sent for less than half of its length.
     private boolean mayNotHavePaged(LedgerEntry entry, Instant end) {
         Duration half = Duration.between(entry.start(), end).dividedBy(2);
-        boolean sentLate =
-                entry.fromBacklog()
-                        || entry.start().isBefore(entry.id())
-                        || entry.openedAt()
-                                .isAfter(
-                                        entry.id()
-                                                .plus(RuleTiming.DEFAULT.rewinding().currentAge()));
         return isUnconfirmed(entry.id())
                 || (entry.status() instanceof Held held && held.end().isBefore(end))
-                || (sentLate && entry.openedAt().isAfter(end.minus(half)));
+                || (wasSentLate(entry) && entry.openedAt().isAfter(end.minus(half)));
+    }
+
+    private static boolean wasSentLate(LedgerEntry entry) {
+        return entry.fromBacklog()
+                || entry.start().isBefore(entry.id())
+                || entry.openedAt()
+                        .isAfter(entry.id().plus(RuleTiming.DEFAULT.rewinding().currentAge()));
     }
 
     private void sendMissed(Kind kind) {

@@ -227,6 +227,42 @@ class SenderTest {
                 .containsExactly(messages.split(";"));
     }
 
+    /// The alert began at 10, and the previous owner's messages after 80 may be lost.
+    @ParameterizedTest
+    @CsvSource({
+        "true, 90, 90, FOUND_LATE 10 Open",
+        "false, 90, 90, FOUND_LATE 10 Held",
+        "true, 70, 70, OPEN 10 Open",
+        "false, 10, 90, OPEN 10 Held"
+    })
+    void aNewOwnerRepeatsThatAnAlertWasFoundLate(
+            boolean fires, long openedAt, long updatedAt, String message) {
+        var fold =
+                fires
+                        ? new Sender.Fold(
+                                Optional.of(
+                                        new AlertState.Firing(at(10), at(10), Optional.empty())),
+                                List.of())
+                        : new Sender.Fold(Optional.empty(), List.of(new Span(at(10), at(50))));
+        LedgerEntry.Status status =
+                fires ? new LedgerEntry.Open() : new LedgerEntry.Held(at(50), at(110));
+        var sent = LedgerEntry.of(at(10), status, at(updatedAt)).resumedAt(at(openedAt));
+        var situation =
+                new Sender.Situation(
+                        Sender.Occasion.EVALUATION,
+                        at(100),
+                        at(100),
+                        Optional.empty(),
+                        Duration.ofSeconds(60),
+                        true,
+                        Optional.empty(),
+                        at(80));
+
+        assertThat(Sender.decide(fold, List.of(sent), Sender.Input.OVERDUE, situation))
+                .extracting(SenderTest::describe)
+                .containsExactly(message);
+    }
+
     @Test
     void aMissedEvaluationDoesNotEndAnIncidentThatBeganAfterIt() {
         var sent = LedgerEntry.of(at(115), new LedgerEntry.Open(), at(115));
