@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -142,15 +143,18 @@ final class SimCluster implements AutoCloseable {
     }
 
     /// Lets a member run only for fractions of a second, between pauses of up to four seconds.
-    /// Returns the end of the last pause.
-    Instant starve(String name, Instant from, Instant to, RandomGenerator choice) {
+    /// Returns the end of each pause, by its start.
+    NavigableMap<Instant, Instant> starve(
+            String name, Instant from, Instant to, RandomGenerator choice) {
+        var pauses = new TreeMap<Instant, Instant>();
         Instant next = from;
         while (next.isBefore(to)) {
             var pause = Duration.ofMillis(choice.nextLong(100, 4_000));
             at(next, () -> pause(name, pause));
+            pauses.put(next, next.plus(pause));
             next = next.plus(pause).plusMillis(choice.nextLong(10, 300));
         }
-        return next;
+        return pauses;
     }
 
     /// Stops a member's process for a while.

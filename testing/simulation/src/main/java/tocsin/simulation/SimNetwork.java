@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 /// A network that delays, reorders, duplicates and drops messages, and reports membership changes
 /// late.
 final class SimNetwork {
-    private static final Duration NOTICE_AFTER = Duration.ofSeconds(2);
+    static final Duration NOTICE_AFTER = Duration.ofSeconds(2);
 
     private final SimLoop loop;
     private final RandomGenerator random;

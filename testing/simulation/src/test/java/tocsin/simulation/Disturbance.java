@@ -10,7 +10,9 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
         LAG(Duration.ofSeconds(60)),
         DOWNTIME(Duration.ofSeconds(30)),
         PARTITION(Duration.ofSeconds(60)),
-        STARVATION(Duration.ofSeconds(60));
+        STARVATION(Duration.ofSeconds(60)),
+        /// One pause of a starved member that is long enough for its peers to drop it.
+        PAUSE(Duration.ZERO);
 
         /// How long its effects may last: until a failover or a rewind is done.
         private final Duration recovery;
@@ -35,8 +37,8 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
     boolean excusesRepeating(String sender, Instant arrived) {
         return switch (kind) {
             case LAG, STARVATION -> false;
-            // It was in flight when its sender died.
-            case DOWNTIME ->
+            // It was in flight when its sender stopped.
+            case DOWNTIME, PAUSE ->
                     sender.equals(subject)
                             && Duration.between(from, arrived).abs().toMillis() < 500;
             case PARTITION ->

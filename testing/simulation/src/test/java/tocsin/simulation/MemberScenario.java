@@ -351,7 +351,14 @@ final class MemberScenario {
     private void starve() {
         String name = anyone();
         Instant from = within(200, 1_000);
-        Instant to = cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
+        NavigableMap<Instant, Instant> pauses =
+                cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
+        pauses.forEach((began, ended) -> {
+            if (began.plus(SimNetwork.NOTICE_AFTER).isBefore(ended)) {
+                disturbances.add(new Disturbance(Disturbance.Kind.PAUSE, name, began, ended));
+            }
+        });
+        Instant to = pauses.lastEntry().getValue();
         disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, to));
     }
 
