@@ -60,7 +60,7 @@ final class Isolation {
                                 .filter(at::isAfter)
                                 .orElse(at)
                                 .minus(context.timing().senderSilence());
-                lastPartition = Optional.of(new Span(since, now));
+                lastPartition = Optional.of(new Span(cutOffSince.isPresent() ? since : now, now));
                 onReached.accept(since);
             });
             cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());

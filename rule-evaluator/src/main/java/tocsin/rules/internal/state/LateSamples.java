@@ -33,7 +33,8 @@ public interface LateSamples {
         return true;
     }
 
-    /// From when this member may have lacked samples until it last regained the majority.
+    /// From when senders may have been shut out until this member last regained the majority. It
+    /// has no length if they reached the member.
     default Optional<Span> lastPartition() {
         return Optional.empty();
     }

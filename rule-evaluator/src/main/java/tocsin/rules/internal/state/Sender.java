@@ -65,7 +65,7 @@ final class Sender {
     ///   before
     /// @param tolerance how long a resolution may be held
     /// @param inMajority whether this member reaches a majority, and so gets all samples
-    /// @param lastPartition when it last had none
+    /// @param lastPartition see [LateSamples#lastPartition]
     /// @param unconfirmedSince later messages may have been lost with the previous owner
     record Situation(
             Occasion occasion,
