@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ final class ReplicationLog {
     private final ReplicationMetrics metrics;
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final Map<String, Follower> followers = new HashMap<>();
+    private final Set<String> polledBy = new HashSet<>();
     private final RecentCorrections corrections = new RecentCorrections();
     private boolean closed;
     private long end;
@@ -100,11 +102,22 @@ final class ReplicationLog {
         try {
             clustered |= !peers.isEmpty();
             followers.keySet().retainAll(peers);
+            polledBy.retainAll(peers);
             peers.forEach(peer ->
                     followers.putIfAbsent(
                             peer, new Follower(end, end, scheduler.monotonicNanos())));
             trim();
             acknowledged.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Whether this many live peers have begun to fetch the changes.
+    boolean isFollowedBy(int peers) {
+        lock.lock();
+        try {
+            return polledBy.size() >= peers;
         } finally {
             lock.unlock();
         }
@@ -191,6 +204,7 @@ final class ReplicationLog {
             if (follower == null) {
                 throw new IOException(poll.follower() + " is not yet known as a member");
             }
+            polledBy.add(poll.follower());
             if (isAvailable(poll)) {
                 acknowledge(poll, follower);
                 awaitNews(poll);

@@ -205,6 +205,15 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         settled = true;
     }
 
+    /// Whether a write would reach all peers at once. A member that has never had a peer does not
+    /// expect any that it has not met.
+    ///
+    /// @param configured the number of peers that it should have
+    public boolean isFollowed(int configured) {
+        int expected = local.progress().hadPeers() ? Math.max(1, configured) : 0;
+        return log.isFollowedBy(Math.max(expected, client.peers().size()));
+    }
+
     private void followMembership() {
         membership.lock();
         try {

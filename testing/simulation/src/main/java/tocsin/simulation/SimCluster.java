@@ -68,7 +68,8 @@ final class SimCluster implements AutoCloseable {
     Optional<SimMember> balance(RandomGenerator choice) {
         List<SimMember> serving =
                 live.values().stream()
-                        .filter(member -> !outOfService.contains(member.name()))
+                        .filter(member ->
+                                member.isListening() && !outOfService.contains(member.name()))
                         .toList();
         return serving.isEmpty()
                 ? Optional.empty()

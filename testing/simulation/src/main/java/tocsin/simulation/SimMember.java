@@ -35,8 +35,9 @@ final class SimMember {
     private final SimSetup setup;
     private final SimEnvironment environment;
     private final Member member;
+    private boolean listening;
 
-    /// Opens and starts a member, which takes no virtual time.
+    /// Opens and starts a member. Only its wait for peers takes virtual time.
     SimMember(String name, SimCluster cluster, Path directory, SimEnvironment environment) {
         this.name = name;
         this.setup = cluster.setup;
@@ -45,12 +46,16 @@ final class SimMember {
                 setup.settings(
                         directory,
                         cluster.names().stream().filter(peer -> !peer.equals(name)).toList());
-        CompletableFuture<Member> opened =
+        var opened = new CompletableFuture<Member>();
+        var _ =
                 call(() -> {
                     var config =
                             new ActiveConfiguration(
                                     setup.configuration, settings, environment.clock());
                     Member started = Member.open(settings, environment, config);
+                    opened.complete(started);
+                    started.awaitPeers();
+                    listening = true;
                     started.start(setup.storages, () -> {});
                     return started;
                 });
@@ -128,6 +133,11 @@ final class SimMember {
                 .flatMap(counter -> ((CounterSnapshot) counter).getDataPoints().stream())
                 .mapToDouble(CounterDataPointSnapshot::getValue)
                 .sum();
+    }
+
+    /// Whether clients can connect.
+    boolean isListening() {
+        return listening;
     }
 
     String name() {

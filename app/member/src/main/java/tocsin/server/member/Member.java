@@ -119,6 +119,13 @@ public final class Member {
         return new Member(settings, environment, config);
     }
 
+    /// Blocks for up to five seconds, until the peers fetch this member's samples. Call it before
+    /// clients can connect. A peer's rule would otherwise see a scrape without the part that went
+    /// here.
+    public void awaitPeers() throws InterruptedException {
+        mesh.awaitPeers(ingestion::isFollowed);
+    }
+
     /// Begins to evaluate and to notify, in the background, once the peers' state has arrived.
     ///
     /// @param storages the external storages of the first configuration, by name

@@ -156,6 +156,7 @@ public final class Assembly {
         HttpSettings web = WebSetup.settings(options.web()).withMemory(budget);
         List<Object> pages =
                 routes.pages(external, web.prefix(), new ControlPages(reloader, readiness));
+        member.awaitPeers();
         HttpServer http = lifecycle.opened("http", WebSetup.listen(web, security, pages, registry));
         if (options.web().probeListen().isPresent()) {
             lifecycle.opened(

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 
 /// The mesh of a member: its name, its links, its maps and their logs.
@@ -58,6 +59,7 @@ public final class MeshPart {
     private final PeersLacking withoutTenantGroups;
     private final PeersLacking withoutGroupKeys;
     private volatile boolean settled;
+    private volatile Duration waitedForPeers = Duration.ZERO;
 
     private MeshPart(
             MemberSettings settings, Environment environment, MapLogs logs, Connection connection) {
@@ -107,12 +109,28 @@ public final class MeshPart {
         return capabilities;
     }
 
+    /// Blocks until a condition on the number of configured peers holds, or for as long as missing
+    /// peers are awaited. [#awaitSettled] counts that time too.
+    public void awaitPeers(IntPredicate met) throws InterruptedException {
+        long started = environment.monotonicNanos();
+        while (expectsPeers()
+                && !met.test(links.named())
+                && waitedForPeers.compareTo(MISSING_AFTER) < 0) {
+            environment.sleep(POLL_INTERVAL);
+            waitedForPeers = Duration.ofNanos(environment.monotonicNanos() - started);
+        }
+    }
+
+    private boolean expectsPeers() {
+        return address().isPresent() && !settings.cluster().peers().isEmpty();
+    }
+
     /// Blocks until this member is in sync and has waited for its configured peers, or until the
     /// settle timeout.
     public void awaitSettled() throws InterruptedException {
-        if (address().isPresent() && !settings.cluster().peers().isEmpty()) {
+        if (expectsPeers()) {
             var settling = new Settling(MISSING_AFTER, settings.cluster().settleTimeout());
-            long started = environment.monotonicNanos();
+            long started = environment.monotonicNanos() - waitedForPeers.toNanos();
             while (!isOver(settling, Duration.ofNanos(environment.monotonicNanos() - started))) {
                 environment.sleep(POLL_INTERVAL);
             }

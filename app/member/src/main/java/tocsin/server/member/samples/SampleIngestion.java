@@ -159,6 +159,11 @@ public final class SampleIngestion implements SampleCoverage {
         rejections.recordIn(history::add);
     }
 
+    /// Whether a write would reach all peers that are to get it, given how many are configured.
+    public boolean isFollowed(int configured) {
+        return replication.map(each -> each.isFollowed(configured)).orElse(true);
+    }
+
     /// Declares that this member has found its peers, or has stopped waiting for them.
     public void membershipSettled() {
         settled = true;
