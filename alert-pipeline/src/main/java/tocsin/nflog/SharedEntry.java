@@ -5,6 +5,7 @@ import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,8 +115,9 @@ public record SharedEntry(
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Combines concurrent versions. A repeated resolution is harmless and a missing one is not, so
-    /// a resolution wins only if it is later by more than the clock skew.
+    /// Combines concurrent versions. If one sent an alert as firing and another resolved it, the
+    /// later one wins. Within the clock skew their order is unknown, so the alert is in doubt: it
+    /// is sent again if it fires, and resolved again if it does not.
     public LogEntry together() {
         if (beside.isEmpty()) {
             return latest;
@@ -123,10 +125,12 @@ public record SharedEntry(
         var versions = new ArrayList<LogEntry>();
         versions.add(latest);
         beside.forEach(version -> versions.add(version.value()));
-        Set<Fingerprint> firing = unresolved(versions, LogEntry::notified);
-        Set<Fingerprint> needsResolution = unresolved(versions, LogEntry::carriedOver);
+        Duration skew = Replication.CLOCKS_APART;
+        Set<Fingerprint> firing = unresolved(versions, LogEntry::notified, skew.negated());
+        Set<Fingerprint> needsResolution = unresolved(versions, LogEntry::awaited, skew);
         needsResolution.removeAll(firing);
-        Set<Fingerprint> resolvedWhileMuted = unresolved(versions, LogEntry::resolvedWhileMuted);
+        Set<Fingerprint> resolvedWhileMuted =
+                unresolved(versions, LogEntry::resolvedWhileMuted, skew);
         resolvedWhileMuted.removeIf(id -> firing.contains(id) || needsResolution.contains(id));
         firing.addAll(resolvedWhileMuted);
         needsResolution.addAll(resolvedWhileMuted);
@@ -143,22 +147,21 @@ public record SharedEntry(
                 latest.at(), firing, resolved, needsResolution, latest.receiverData(), expiresAt);
     }
 
-    /// The alerts that some version lists and no later version resolves.
+    /// The alerts that some version lists and that none resolves more than a margin later.
     private static Set<Fingerprint> unresolved(
-            List<LogEntry> versions, Function<LogEntry, Set<Fingerprint>> listed) {
+            List<LogEntry> versions, Function<LogEntry, Set<Fingerprint>> listed, Duration margin) {
         Set<Fingerprint> unresolved = new HashSet<>();
         for (LogEntry version : versions) {
             listed.apply(version).stream()
-                    .filter(id -> !isResolvedLater(id, version.at(), versions))
+                    .filter(id -> !isResolvedAfter(id, version.at().plus(margin), versions))
                     .forEach(unresolved::add);
         }
         return unresolved;
     }
 
-    private static boolean isResolvedLater(
-            Fingerprint id, Instant firingAt, List<LogEntry> versions) {
+    private static boolean isResolvedAfter(Fingerprint id, Instant time, List<LogEntry> versions) {
         return versions.stream()
                 .filter(version -> version.resolved().contains(id))
-                .anyMatch(version -> version.at().isAfter(firingAt.plus(Replication.CLOCKS_APART)));
+                .anyMatch(version -> version.at().isAfter(time));
     }
 }

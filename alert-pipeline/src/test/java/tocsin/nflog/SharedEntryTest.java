@@ -65,13 +65,19 @@ class SharedEntryTest {
     }
 
     @Test
-    void aConcurrentResolutionWinsOnlyIfClearlyLater() {
+    void anAlertThatOneSideHasResolvedIsInDoubtUnlessTheOrderIsClear() {
         var common = written(SharedEntry.first(version(1, Set.of(X), Set.of())), "a");
         var ended = next(common, version(20, Set.of(), Set.of(X)), "a");
         var before = next(common, version(10, Set.of(X), Set.of()), "b");
-        var about = next(common, version(19, Set.of(X), Set.of()), "b");
-        assertThat(SCHEMA.merge(ended, before).value().together().firing()).isEmpty();
-        assertThat(SCHEMA.merge(ended, about).value().together().firing()).containsExactly(X);
+        var after = next(common, version(30, Set.of(X), Set.of()), "b");
+        assertThat(SCHEMA.merge(ended, before).value().together().open()).isEmpty();
+        assertThat(SCHEMA.merge(ended, after).value().together().notified()).containsExactly(X);
+        for (long second : List.of(19L, 21L)) {
+            var about = next(common, version(second, Set.of(X), Set.of()), "b");
+            LogEntry both = SCHEMA.merge(ended, about).value().together();
+            assertThat(both.awaited()).containsExactly(X);
+            assertThat(both.notified()).isEmpty();
+        }
     }
 
     @Test
