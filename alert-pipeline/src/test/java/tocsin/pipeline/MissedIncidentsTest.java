@@ -858,6 +858,21 @@ final class MissedIncidentsTest {
                 .containsExactly("Host 0", "Host 0-150");
     }
 
+    /// The other side of a partition has sent the alert with an earlier start.
+    @Test
+    void anIncidentResolvesTheFiringAlertThatItOverlaps() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(200);
+        send(a, firing("Host", 100));
+        advanceTo(300);
+
+        missed(a, ended("Host", 100, 250));
+        advanceTo(360);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 100-250");
+    }
+
     private void resolveHostWhileSiteFires(Member ofHost, Member ofSite) {
         send(ofHost, firing("Host", 0));
         advanceTo(100);

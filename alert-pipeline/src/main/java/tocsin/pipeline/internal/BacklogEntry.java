@@ -68,13 +68,13 @@ public record BacklogEntry(
         return new BacklogEntry(alert, Phase.WAITING, now, owner, Map.of());
     }
 
-    /// Whether a stored alert is a version of an incident that has ended. It can have a later
-    /// start, if it was sent before a rewind found the real one.
+    /// Whether a stored alert is a version of an incident that has ended. It can have another
+    /// start, if it was sent before a rewind found the real one, or by the other side of a
+    /// partition.
     static boolean isVersionOf(Alert incident, Alert stored) {
         return Key.of(stored).equals(Key.of(incident))
                 || (!stored.isResolved(incident.updatedAt())
                         && !stored.updatedAt().isAfter(incident.updatedAt())
-                        && stored.startsAt().isAfter(incident.startsAt())
                         && stored.startsAt().isBefore(incident.endsAt()));
     }
 
