@@ -45,9 +45,10 @@ final class MemberScenarioTest {
     /// hold its source or hold it before its flush, and a starved member misses corrections. In the
     /// next three, an extra page mutes a resolution. After the next three partitions, a group moves
     /// during a rewind, an extra page has ended a hold, and the sides disagree on an alert's start.
-    /// In the last four cases, a series with one sample stalls, a member stops just after it has
+    /// In the next four cases, a series with one sample stalls, a member stops just after it has
     /// found a held incident, one is paused between a delivery and its log entry, and a minority
-    /// that senders reach fires a held alert again.
+    /// that senders reach fires a held alert again. In the last two, the gaps of a minority look
+    /// regular, and one side resolves an alert just as the other sends it as firing.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -73,7 +74,9 @@ final class MemberScenarioTest {
         "CRASHES_AND_LAG, 2001",
         "CRASHES_AND_LAG, 2008",
         "STARVATION, 2009",
-        "PARTITION, 2016"
+        "PARTITION, 2016",
+        "PARTITION, 4013",
+        "PARTITION, 5017"
     })
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// | an ended incident | nothing that overlaps | the incident with its original times |
 ///
 /// A hold needs evidence that samples are missing. It ends with the tolerance, when the alert fires
-/// again, or when the evidence is gone and the alert is not pending.
+/// again, or when a majority sees the evidence gone and the alert is not pending.
 final class Sender {
     /// The pipeline orders the messages of an alert by their update time.
     private static final Duration STEP = Duration.ofMillis(2);
@@ -287,13 +287,17 @@ final class Sender {
 
     private Optional<Held> hold(Instant end, Optional<Held> before) {
         boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
-        if (input == Input.COMPLETE && !(before.isPresent() && pending)) {
+        boolean unsure = input != Input.COMPLETE || (before.isPresent() && pending);
+        // A minority may get so few samples that their gaps look regular.
+        if (!unsure && (before.isEmpty() || situation.inMajority())) {
             return Optional.empty();
         }
         Duration tolerance = situation.tolerance();
         Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
         Instant limit =
-                awaitsPeers() ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold())) : until;
+                unsure && awaitsPeers()
+                        ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold()))
+                        : until;
         return Optional.of(new Held(end, until))
                 .filter(_ -> situation.at().isBefore(limit) && tolerance.isPositive());
     }

@@ -181,6 +181,23 @@ class SenderTest {
                                 : new LedgerEntry.Held(at(30), at(until)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "false, 110, OPEN 10 Held",
+        "false, 100, RESOLVED 10 Closed",
+        "true, 110, RESOLVED 10 Closed"
+    })
+    void onlyAMajorityEndsAHoldBeforeTheTolerance(boolean inMajority, long until, String message) {
+        Instant end = at(until - 60);
+        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), end)));
+        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(end, at(until)), at(10));
+        var situation = at100(Sender.Occasion.EVALUATION, inMajority, Optional.empty());
+
+        assertThat(Sender.decide(fold, List.of(held), Sender.Input.COMPLETE, situation))
+                .extracting(SenderTest::describe)
+                .containsExactly(message);
+    }
+
     /// A flush during the hold left it out, and it may end before the next one.
     @ParameterizedTest
     @CsvSource({"REWIND, MISSED", "EVALUATION, RESOLVED"})
