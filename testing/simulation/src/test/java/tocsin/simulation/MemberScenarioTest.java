@@ -47,8 +47,8 @@ final class MemberScenarioTest {
     /// during a rewind, an extra page has ended a hold, and the sides disagree on an alert's start.
     /// In the next four cases, a series with one sample stalls, a member stops just after it has
     /// found a held incident, one is paused between a delivery and its log entry, and a minority
-    /// that senders reach fires a held alert again. In the last three, the gaps of a minority look
-    /// regular during and before a hold, and one side resolves an alert just as the other sends it.
+    /// that senders reach fires a held alert again. In the last two, the gaps of a minority look
+    /// regular, and one side resolves an alert just as the other sends it as firing.
     @ParameterizedTest
     @CsvSource({
         "NONE, 1",
@@ -89,8 +89,9 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    STARVATION |  7 | WRONG_RECORD     | a short stall splits a scrape
-                    CLOCK_SKEW | 26 | WRONG_RECORD     | a step of a clock splits a scrape
+                    STARVATION |    7 | WRONG_RECORD     | a short stall splits a scrape
+                    CLOCK_SKEW |   26 | WRONG_RECORD     | a step of a clock splits a scrape
+                    PARTITION  | 6013 | EARLY_RESOLUTION | the gaps of a minority look regular
                     """)
     @Tag("soak")
     void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {

@@ -31,9 +31,8 @@ import java.util.stream.Stream;
 /// | not firing        | open                  | the resolution, unless it is held    |
 /// | an ended incident | nothing that overlaps | the incident with its original times |
 ///
-/// A hold needs evidence that samples are missing: an overdue series, or the lack of a majority. It
-/// ends with the tolerance, when the alert fires again, or when the evidence is gone and the alert
-/// is not pending.
+/// A hold needs evidence that samples are missing. It ends with the tolerance, when the alert fires
+/// again, or when a majority sees the evidence gone and the alert is not pending.
 final class Sender {
     /// The pipeline orders the messages of an alert by their update time.
     private static final Duration STEP = Duration.ofMillis(2);
@@ -290,7 +289,7 @@ final class Sender {
         boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
         boolean unsure = input != Input.COMPLETE || (before.isPresent() && pending);
         // A minority may get so few samples that their gaps look regular.
-        if (!unsure && situation.inMajority()) {
+        if (!unsure && (before.isEmpty() || situation.inMajority())) {
             return Optional.empty();
         }
         Duration tolerance = situation.tolerance();

@@ -183,20 +183,17 @@ class SenderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, false, 50, OPEN 10 Held",
-        "false, true, 50, OPEN 10 Held",
-        "false, true, 40, RESOLVED 10 Closed",
-        "true, true, 50, RESOLVED 10 Closed"
+        "false, 110, OPEN 10 Held",
+        "false, 100, RESOLVED 10 Closed",
+        "true, 110, RESOLVED 10 Closed"
     })
-    void aMinorityHoldsForTheToleranceEvenIfNothingIsOverdue(
-            boolean inMajority, boolean wasHeld, long end, String message) {
-        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), at(end))));
-        LedgerEntry.Status before =
-                wasHeld ? new LedgerEntry.Held(at(end), at(end + 60)) : new LedgerEntry.Open();
-        var sent = LedgerEntry.of(at(10), before, at(10));
+    void onlyAMajorityEndsAHoldBeforeTheTolerance(boolean inMajority, long until, String message) {
+        Instant end = at(until - 60);
+        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), end)));
+        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(end, at(until)), at(10));
         var situation = at100(Sender.Occasion.EVALUATION, inMajority, Optional.empty());
 
-        assertThat(Sender.decide(fold, List.of(sent), Sender.Input.COMPLETE, situation))
+        assertThat(Sender.decide(fold, List.of(held), Sender.Input.COMPLETE, situation))
                 .extracting(SenderTest::describe)
                 .containsExactly(message);
     }
