@@ -99,6 +99,14 @@ public final class Oracle {
                 .toList();
     }
 
+    /// The time of the oldest of the [#differences].
+    public Optional<Instant> firstDifference(
+            Map<Labels, NavigableMap<Long, Double>> stored, Instant end) {
+        return differences(stored, end).stream()
+                .map(line -> Instant.parse(line.split(" ", 3)[1]))
+                .min(Instant::compareTo);
+    }
+
     private static Set<String> lines(Map<Labels, NavigableMap<Long, Double>> series, Instant end) {
         var lines = new TreeSet<String>();
         series.forEach((labels, values) -> {

@@ -7,6 +7,12 @@ import java.util.stream.IntStream;
 
 /// Tells from the timestamps of a series whether samples are missing. Times are in milliseconds.
 final class SeriesLag {
+    /// A gap that is shorter than the usual ones by this factor comes from a restart of the sender.
+    private static final double MAX_MULTIPLE = 4.5;
+
+    /// By how much of their interval the times of scrapes vary.
+    private static final double PRECISION = 0.02;
+
     private SeriesLag() {}
 
     /// The length of a gap at the end of a series, or of one that ended after `windowStart`. It is
@@ -33,14 +39,18 @@ final class SeriesLag {
         return 0;
     }
 
-    /// The lower quartile of the times between the samples. The median would double once half of
-    /// them span a missing sample.
+    /// The lower quartile of the times between the samples, or the shortest if the quartile is a
+    /// small multiple of it. Most samples are then missing, as on one side of a partition.
     private static long interval(SampleBuffer samples) {
         long[] gaps =
                 IntStream.range(1, samples.size())
                         .mapToLong(i -> samples.timestamp(i) - samples.timestamp(i - 1))
                         .sorted()
                         .toArray();
-        return gaps[(gaps.length - 1) / 4];
+        long quartile = gaps[(gaps.length - 1) / 4];
+        double multiple = (double) quartile / gaps[0];
+        return multiple < MAX_MULTIPLE && Math.abs(multiple - Math.rint(multiple)) < PRECISION
+                ? gaps[0]
+                : quartile;
     }
 }

@@ -28,7 +28,8 @@ final class Isolation {
     private final Consumer<Instant> onReached;
     private final Deadline rejoinWait;
     private Optional<Instant> majorityLostAt = Optional.empty();
-    private Optional<Span> lastPartition = Optional.empty();
+    private Instant rejoinedAt = Instant.MIN;
+    private Optional<Span> lastCutOff = Optional.empty();
     private Optional<Instant> cutOffSince = Optional.empty();
     private Optional<Instant> resumesAt = Optional.empty();
     private Optional<Instant> alertStart = Optional.empty();
@@ -60,7 +61,8 @@ final class Isolation {
                                 .filter(at::isAfter)
                                 .orElse(at)
                                 .minus(context.timing().senderSilence());
-                lastPartition = Optional.of(new Span(cutOffSince.isPresent() ? since : now, now));
+                rejoinedAt = now;
+                lastCutOff = cutOffSince.map(_ -> new Span(since, now));
                 onReached.accept(since);
             });
             cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());
@@ -100,9 +102,15 @@ final class Isolation {
         return cutOffSince;
     }
 
-    Optional<Span> lastPartition() {
+    Optional<Span> lastCutOff() {
         update();
-        return lastPartition;
+        return lastCutOff;
+    }
+
+    boolean awaitsPeers(Instant at) {
+        update();
+        return majorityLostAt.isPresent()
+                || rejoinedAt.isAfter(at.minus(context.timing().rewinding().currentAge()));
     }
 
     /// Whether it has just regained the majority, so that its peers' samples are to come.

@@ -270,8 +270,13 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public Optional<Span> lastPartition() {
-        return isolation.lastPartition();
+    public boolean awaitsPeers(Instant at) {
+        return isolation.awaitsPeers(at);
+    }
+
+    @Override
+    public Optional<Span> lastCutOff() {
+        return isolation.lastCutOff();
     }
 
     @Override

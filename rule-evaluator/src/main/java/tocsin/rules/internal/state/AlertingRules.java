@@ -201,7 +201,7 @@ public final class AlertingRules {
                             timelines.put(
                                     rule.key(), id, timelines.get(rule.key(), id).with(ended)));
             if (!tick.again()) {
-                alert = comparison.compare(alert, Map.of());
+                alert = comparison.compare(alert);
             }
             states.put(rule.key(), toStore(group, alert));
         }
@@ -242,8 +242,8 @@ public final class AlertingRules {
                         states.now(),
                         caughtUpAt,
                         tolerance,
-                        late.isInMajority(),
-                        late.lastPartition(),
+                        late.awaitsPeers(at),
+                        late.lastCutOff(),
                         rule.state().unconfirmedSince());
         return new Comparison(
                 ledger,
@@ -342,8 +342,9 @@ public final class AlertingRules {
                     id,
                     timelines.get(rule.key(), id).withEpisodes(refold.first(), episodes));
             RuleAlert alert =
-                    comparison.compare(
+                    comparison.compareRewound(
                             refold.outcome(id, stored),
+                            refold.first(),
                             track.map(Refold.Track::resultsByStart).orElse(Map.of()));
             states.putRewound(rule.key(), toStore(group, alert));
         }

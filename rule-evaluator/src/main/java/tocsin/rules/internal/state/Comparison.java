@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Runs the [Sender] for the alerts of one rule, updates the ledger, and collects what is due in a
 /// batch. Confined to the rules loop.
@@ -30,6 +31,7 @@ final class Comparison {
     private final Set<Labels> overdue;
     private final AlertBatch batch;
     private final boolean superseded;
+    private final boolean inMajority;
 
     /// Whether the open alerts are refreshed that have no send time of their own.
     private final boolean keepsAlive;
@@ -51,15 +53,33 @@ final class Comparison {
         this.overdue = inputs.alerts();
         this.batch = batch;
         this.superseded = situation.occasion() != Sender.Occasion.REWIND && late.awaitsRewind(rule);
+        this.inMajority = late.isInMajority();
         this.keepsAlive =
                 situation.occasion() != Sender.Occasion.CATCH_UP
                         && rule.state().keepAlive(situation.at(), resendDelay);
     }
 
-    /// Sends the difference for one alert, and returns it with its send time.
+    /// Sends the difference for one alert after an evaluation, and returns it with its send time.
+    RuleAlert compare(RuleAlert alert) {
+        return compare(alert, Map.of(), this::mayBeLost);
+    }
+
+    /// Likewise after a rewind. It repeats a resolution from the time that it covers, because the
+    /// other side of a partition may have sent the alert as firing since.
     ///
     /// @param results the annotations that the alert had in earlier incidents, by their start
-    RuleAlert compare(RuleAlert alert, Map<Instant, AlertResult> results) {
+    RuleAlert compareRewound(RuleAlert alert, Instant from, Map<Instant, AlertResult> results) {
+        return compare(
+                alert,
+                results,
+                entry ->
+                        entry.wasResolved()
+                                && !entry.fromBacklog()
+                                && entry.updatedAt().isAfter(from));
+    }
+
+    private RuleAlert compare(
+            RuleAlert alert, Map<Instant, AlertResult> results, Predicate<LedgerEntry> inDoubt) {
         Fingerprint id = alert.labels().fingerprint();
         List<LedgerEntry> entries = ledger.of(rule.key(), id);
         Sender.Input input =
@@ -93,11 +113,11 @@ final class Comparison {
             }
             // A minority may lack samples. What the majority has seen of its alerts must stand.
             boolean provisional =
-                    !changed
-                            && entry.isOpen()
-                            && rule.readsPushedSamples()
-                            && !situation.inMajority();
-            if (changed || isDue(alert, entry, provisional)) {
+                    !changed && entry.isOpen() && rule.readsPushedSamples() && !inMajority;
+            boolean repeated =
+                    situation.occasion() != Sender.Occasion.CATCH_UP
+                            && (inDoubt.test(entry) || isDue(alert, entry, provisional));
+            if (changed || repeated) {
                 AlertResult result = results.get(entry.id());
                 batch.add(
                         alert.labels(),
@@ -140,17 +160,13 @@ final class Comparison {
         };
     }
 
-    /// Whether to repeat a message: after the resend delay, or because it may not have arrived.
+    private boolean mayBeLost(LedgerEntry entry) {
+        return entry.updatedAt().isAfter(situation.unconfirmedSince())
+                || (entry.isOpen() && rule.state().wasWithheld());
+    }
+
+    /// Whether the resend delay of a message has passed.
     private boolean isDue(RuleAlert alert, LedgerEntry entry, boolean provisional) {
-        if (situation.occasion() == Sender.Occasion.CATCH_UP) {
-            return false;
-        }
-        boolean mayBeLost =
-                entry.updatedAt().isAfter(situation.unconfirmedSince())
-                        || (entry.isOpen() && rule.state().wasWithheld());
-        if (mayBeLost && situation.occasion() == Sender.Occasion.EVALUATION) {
-            return true;
-        }
         if (provisional || !describes(entry, alert)) {
             return entry.isOpen() && keepsAlive;
         }

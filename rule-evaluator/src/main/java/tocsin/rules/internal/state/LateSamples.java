@@ -33,9 +33,14 @@ public interface LateSamples {
         return true;
     }
 
-    /// From when senders may have been shut out until this member last regained the majority. It
-    /// has no length if they reached the member.
-    default Optional<Span> lastPartition() {
+    /// Whether peers may have samples for an evaluation that this member lacks, because it has no
+    /// majority or has just regained it.
+    default boolean awaitsPeers(Instant at) {
+        return false;
+    }
+
+    /// The last time in which this member was cut off, if regaining the majority ended that.
+    default Optional<Span> lastCutOff() {
         return Optional.empty();
     }
 

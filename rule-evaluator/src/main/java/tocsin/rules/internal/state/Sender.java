@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// | an ended incident | nothing that overlaps | the incident with its original times |
 ///
 /// A hold needs evidence that samples are missing. It ends with the tolerance, when the alert fires
-/// again, or when a majority sees the evidence gone and the alert is not pending.
+/// again, or when the evidence is gone and the alert is not pending.
 final class Sender {
     /// The pipeline orders the messages of an alert by their update time.
     private static final Duration STEP = Duration.ofMillis(2);
@@ -64,8 +64,8 @@ final class Sender {
     /// @param caughtUpAt when a missed evaluation runs. The senders could not reach this member
     ///   before
     /// @param tolerance how long a resolution may be held
-    /// @param inMajority whether this member reaches a majority, and so gets all samples
-    /// @param lastPartition see [LateSamples#lastPartition]
+    /// @param awaitsPeers whether peers may have samples that this member lacks
+    /// @param lastCutOff when neither a majority nor the senders last reached this member
     /// @param unconfirmedSince later messages may have been lost with the previous owner
     record Situation(
             Occasion occasion,
@@ -73,8 +73,8 @@ final class Sender {
             Instant now,
             Optional<Instant> caughtUpAt,
             Duration tolerance,
-            boolean inMajority,
-            Optional<Span> lastPartition,
+            boolean awaitsPeers,
+            Optional<Span> lastCutOff,
             Instant unconfirmedSince) {}
 
     /// What to send for an entry.
@@ -230,6 +230,9 @@ final class Sender {
     /// judges a late alert in memory, so a new owner asks for that again.
     private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
         LedgerEntry known = withStart(entry, foldStart);
+        if (wentOnWhileHeld(entry, status)) {
+            known = known.resumedAt(situation.now());
+        }
         Kind kind =
                 !known.equals(entry) || (wasSentLate(entry) && isUnconfirmed(entry.updatedAt()))
                         ? Kind.FOUND_LATE
@@ -238,8 +241,6 @@ final class Sender {
                 && entry.status().equals(status)
                 && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
             repeat(kind, entry);
-        } else if (wentOnWhileHeld(entry, status)) {
-            change(Kind.FOUND_LATE, known.resumedAt(situation.now()), status);
         } else {
             change(kind, known, status);
         }
@@ -287,15 +288,13 @@ final class Sender {
 
     private Optional<Held> hold(Instant end, Optional<Held> before) {
         boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
-        boolean unsure = input != Input.COMPLETE || (before.isPresent() && pending);
-        // A minority may get so few samples that their gaps look regular.
-        if (!unsure && (before.isEmpty() || situation.inMajority())) {
+        if (input == Input.COMPLETE && !(before.isPresent() && pending)) {
             return Optional.empty();
         }
         Duration tolerance = situation.tolerance();
         Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
         Instant limit =
-                unsure && awaitsPeers()
+                situation.awaitsPeers()
                         ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold()))
                         : until;
         return Optional.of(new Held(end, until))
@@ -311,18 +310,11 @@ final class Sender {
                 : Stream.of(
                                 situation.caughtUpAt(),
                                 situation
-                                        .lastPartition()
-                                        .filter(partition -> partition.start().isBefore(end))
+                                        .lastCutOff()
+                                        .filter(cutOff -> cutOff.start().isBefore(end))
                                         .map(Span::end))
                         .flatMap(Optional::stream)
                         .max(Comparator.naturalOrder());
-    }
-
-    /// Whether peers may have samples that this member lacks.
-    private boolean awaitsPeers() {
-        Instant recently = situation.at().minus(RuleTiming.DEFAULT.rewinding().currentAge());
-        return !situation.inMajority()
-                || situation.lastPartition().map(Span::end).filter(recently::isBefore).isPresent();
     }
 
     /// Whether the pipeline may have seen too little of an incident to notify it: its start may be

@@ -69,7 +69,7 @@ class SenderTest {
                                         },
                                         at(10)))
                         .toList();
-        var situation = at100(Sender.Occasion.EVALUATION, true, Optional.empty());
+        var situation = at100(Sender.Occasion.EVALUATION);
         assertThat(Sender.decide(new Sender.Fold(state, incidents), entries, input, situation))
                 .extracting(SenderTest::describe)
                 .containsExactly(messages.split(", "));
@@ -83,18 +83,28 @@ class SenderTest {
                 + message.entry().status().getClass().getSimpleName();
     }
 
-    /// A partition has lasted 60.
+    private static Sender.Situation at100(Sender.Occasion occasion) {
+        return at100(occasion, false, Optional.empty(), Instant.MAX);
+    }
+
     private static Sender.Situation at100(
-            Sender.Occasion occasion, boolean inMajority, Optional<Instant> rejoinedAt) {
+            Sender.Occasion occasion,
+            boolean awaitsPeers,
+            Optional<Span> lastCutOff,
+            Instant unconfirmedSince) {
         return new Sender.Situation(
                 occasion,
                 at(100),
                 at(100),
                 Optional.empty(),
                 Duration.ofSeconds(60),
-                inMajority,
-                rejoinedAt.map(time -> new Span(time.minusSeconds(60), time)),
-                Instant.MAX);
+                awaitsPeers,
+                lastCutOff,
+                unconfirmedSince);
+    }
+
+    private static Sender.Situation justRejoined(Sender.Occasion occasion) {
+        return at100(occasion, true, Optional.of(new Span(at(35), at(95))), Instant.MAX);
     }
 
     /// A member opened the first entry just as it was cut off, so its peers never saw it.
@@ -117,7 +127,7 @@ class SenderTest {
                                         new AlertState.Firing(at(90), at(90), Optional.empty()))
                                 .filter(_ -> fires),
                         List.of(new Span(at(60), at(70))));
-        var situation = at100(Sender.Occasion.EVALUATION, true, Optional.of(at(95)));
+        var situation = justRejoined(Sender.Occasion.EVALUATION);
         assertThat(Sender.decide(fold, ledger, Sender.Input.COMPLETE, situation))
                 .extracting(SenderTest::describe)
                 .containsExactly(messages.split(", "));
@@ -134,30 +144,31 @@ class SenderTest {
                 new Sender.Fold(
                         Optional.empty(),
                         List.of(new Span(at(10), at(50)), new Span(at(60), at(70))));
-        var situation = at100(Sender.Occasion.REWIND, true, Optional.of(at(95)));
+        var situation = justRejoined(Sender.Occasion.REWIND);
 
         assertThat(Sender.decide(fold, ledger, Sender.Input.COMPLETE, situation))
                 .extracting(SenderTest::describe)
                 .endsWith("MISSED 60 Closed");
     }
 
-    /// The incident ended at 30, and samples are overdue.
+    /// The incident ended at 30, and samples are overdue. A member that rejoined was cut off for
+    /// 60.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    30 |  90 | true  |    |
-                    30 |  90 | true  | 60 |
+                    30 |  90 | false |    |
+                    30 |  90 | false | 60 |
                     30 |  90 | true  | 80 |  90
-                    30 |  90 | false |    |  90
-                    70 | 130 | true  |    |
-                    30 | 120 | true  |    | 120
-                       |     | true  | 60 | 120
+                    30 |  90 | true  |    |  90
+                    70 | 130 | false |    |
+                    30 | 120 | false |    | 120
+                       |     | false | 60 | 120
                        |     | true  | 95 |  90
                     """)
     void nothingRenewsAHoldButItDoesNotEndWithoutPeers(
-            Long heldEnd, Long heldUntil, boolean inMajority, Long rejoinedAt, Long until) {
+            Long heldEnd, Long heldUntil, boolean awaitsPeers, Long rejoinedAt, Long until) {
         LedgerEntry.Status before =
                 heldEnd == null
                         ? new LedgerEntry.Open()
@@ -165,8 +176,9 @@ class SenderTest {
         var situation =
                 at100(
                         Sender.Occasion.REWIND,
-                        inMajority,
-                        Optional.ofNullable(rejoinedAt).map(SenderTest::at));
+                        awaitsPeers,
+                        Optional.ofNullable(rejoinedAt).map(end -> new Span(at(end - 60), at(end))),
+                        Instant.MAX);
         assertThat(
                         Sender.decide(
                                 new Sender.Fold(
@@ -181,23 +193,6 @@ class SenderTest {
                                 : new LedgerEntry.Held(at(30), at(until)));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "false, 110, OPEN 10 Held",
-        "false, 100, RESOLVED 10 Closed",
-        "true, 110, RESOLVED 10 Closed"
-    })
-    void onlyAMajorityEndsAHoldBeforeTheTolerance(boolean inMajority, long until, String message) {
-        Instant end = at(until - 60);
-        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), end)));
-        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(end, at(until)), at(10));
-        var situation = at100(Sender.Occasion.EVALUATION, inMajority, Optional.empty());
-
-        assertThat(Sender.decide(fold, List.of(held), Sender.Input.COMPLETE, situation))
-                .extracting(SenderTest::describe)
-                .containsExactly(message);
-    }
-
     /// A flush during the hold left it out, and it may end before the next one.
     @ParameterizedTest
     @CsvSource({"REWIND, MISSED", "EVALUATION, RESOLVED"})
@@ -210,7 +205,7 @@ class SenderTest {
                                 new Sender.Fold(Optional.of(firing), List.of()),
                                 List.of(held),
                                 Sender.Input.COMPLETE,
-                                at100(resumedBy, true, Optional.empty()))
+                                at100(resumedBy))
                         .getFirst()
                         .entry();
         assertThat(
@@ -219,7 +214,7 @@ class SenderTest {
                                         Optional.empty(), List.of(new Span(at(10), at(100)))),
                                 List.of(resumed),
                                 Sender.Input.COMPLETE,
-                                at100(Sender.Occasion.EVALUATION, true, Optional.empty())))
+                                at100(Sender.Occasion.EVALUATION)))
                 .extracting(Sender.Message::kind)
                 .containsExactly(kind);
     }
@@ -237,7 +232,7 @@ class SenderTest {
                 new Sender.Fold(
                         Optional.empty(), waits ? List.of(new Span(at(10), at(30))) : List.of());
         var sent = LedgerEntry.of(at(70), new LedgerEntry.Open(), at(70));
-        var situation = at100(Sender.Occasion.REWIND, true, Optional.empty());
+        var situation = at100(Sender.Occasion.REWIND);
 
         assertThat(Sender.decide(fold, List.of(sent), input, situation))
                 .extracting(SenderTest::describe)
@@ -264,16 +259,7 @@ class SenderTest {
         LedgerEntry.Status status =
                 fires ? new LedgerEntry.Open() : new LedgerEntry.Held(at(50), at(110));
         var sent = LedgerEntry.of(at(10), status, at(updatedAt)).resumedAt(at(openedAt));
-        var situation =
-                new Sender.Situation(
-                        Sender.Occasion.EVALUATION,
-                        at(100),
-                        at(100),
-                        Optional.empty(),
-                        Duration.ofSeconds(60),
-                        true,
-                        Optional.empty(),
-                        at(80));
+        var situation = at100(Sender.Occasion.EVALUATION, false, Optional.empty(), at(80));
 
         assertThat(Sender.decide(fold, List.of(sent), Sender.Input.OVERDUE, situation))
                 .extracting(SenderTest::describe)
@@ -290,7 +276,7 @@ class SenderTest {
                         at(130),
                         Optional.of(at(130)),
                         Duration.ZERO,
-                        true,
+                        false,
                         Optional.empty(),
                         Instant.MAX);
         var pending = new Sender.Fold(Optional.of(new AlertState.Pending(at(90))), List.of());
