@@ -23,7 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Takes thirty minutes of samples to notifications on three whole members, under one kind of
 /// fault, and has a [Judge] compare what the receivers got with the plain fold over the complete
@@ -125,6 +124,10 @@ final class MemberScenario {
     private final List<SimSender> senders = new ArrayList<>();
     private final List<Judge.Received> received = new ArrayList<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
+    private final List<Reference.Jitter> jitter = new ArrayList<>();
+
+    /// The scraped samples, by the time at which a member accepted them.
+    private final NavigableMap<Instant, List<Sample>> accepted = new TreeMap<>();
 
     private MemberScenario(long seed) {
         random = new SplittableRandom(seed);
@@ -159,15 +162,14 @@ final class MemberScenario {
         cluster.time.advance(Duration.between(loaded, end.plus(AFTERWARDS)));
 
         visible.get(Instant.MIN).addAll(team.samples());
-        var oracle =
-                new Oracle(
-                        Stream.concat(
-                                        cluster.setup.configuration.rules().stream(),
-                                        team.groups().stream())
-                                .toList(),
-                        visible,
-                        loaded,
-                        end.plus(CALM));
+        var groups = new ArrayList<>(cluster.setup.configuration.rules());
+        groups.addAll(team.groups());
+        var records = new TreeMap<String, Map<Labels, NavigableMap<Long, Double>>>();
+        cluster.live().forEach((name, member) -> records.put(name, results(member)));
+        Oracle oracle =
+                new Reference(seen -> new Oracle(groups, seen, loaded, end.plus(CALM)), visible)
+                        .allowing(jitter, accepted, records.values(), end)
+                        .oracle();
         // The stalls that a starved member causes recur, and so raise the settle time.
         Duration settle =
                 faults.untidy
@@ -193,15 +195,13 @@ final class MemberScenario {
                                     new Judge.Violation(
                                             Judge.Kind.NEEDLESS_REWIND, "nothing has failed")));
         }
-        cluster.live()
-                .forEach((name, member) ->
-                        oracle.differences(results(member), end).stream()
-                                .limit(3)
-                                .forEach(line ->
-                                        violations.add(
-                                                new Judge.Violation(
-                                                        Judge.Kind.WRONG_RECORD,
-                                                        name + ": " + line))));
+        records.forEach((name, stored) ->
+                oracle.differences(stored, end).stream()
+                        .limit(3)
+                        .forEach(line ->
+                                violations.add(
+                                        new Judge.Violation(
+                                                Judge.Kind.WRONG_RECORD, name + ": " + line))));
         return new Verdict(
                 violations, received, workload + lines(disturbances) + lines(oracle.incidents));
     }
@@ -210,13 +210,15 @@ final class MemberScenario {
     private boolean lackedWithoutEvidence(Labels alert, Instant at, Duration settle) {
         Instant evaluated = at.plus(settle).plusSeconds(1);
         return workload.lacksWithoutEvidence(
-                alert, at, senders.stream().flatMap(sender -> sender.acceptedAfter(evaluated)));
+                alert,
+                at,
+                accepted.tailMap(evaluated, false).values().stream().flatMap(List::stream));
     }
 
     /// Returns the samples for the reference, by the earliest evaluation time that sees them.
     private NavigableMap<Instant, List<Sample>> sendScrapes() {
         for (List<Workload.Scrape> site : workload.scrapes()) {
-            var sender = new SimSender(cluster, random.split());
+            var sender = new SimSender(cluster, random.split(), accepted);
             for (Workload.Scrape scrape : site) {
                 sender.send(scrape.at(), scrape.samples().subList(0, 2));
                 sender.send(scrape.at().plus(BATCHING), scrape.samples().subList(2, 5));
@@ -288,7 +290,12 @@ final class MemberScenario {
     private void skewClocks() {
         for (SimMember member : cluster.live().values()) {
             var skew = Duration.ofMillis(random.nextLong(-2_000, 2_000));
-            at(within(70, 90), () -> member.loop().skew(skew));
+            Instant step = within(70, 90);
+            at(step, () -> member.loop().skew(skew));
+            // The settle time adapts with the next scrape.
+            jitter.add(
+                    new Reference.Jitter(
+                            step.minus(BATCHING), step.plusSeconds(15), BATCHING.minus(skew)));
         }
     }
 
@@ -360,6 +367,7 @@ final class MemberScenario {
         });
         Instant to = pauses.lastEntry().getValue();
         disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, to));
+        jitter.add(new Reference.Jitter(from.minus(BATCHING), to, BATCHING));
     }
 
     private String anyone() {

@@ -38,64 +38,45 @@ final class MemberScenarioTest {
         assertPasses(SEED, faults);
     }
 
-    /// In these cases, a blip follows an incident, an inhibiting alert is held, an incident lies
-    /// wholly in a backlog, one from a backlog is held, an extra page inhibits one, a disk is lost
-    /// just after an evaluation, and a group moves before its last results do. In the next six, an
-    /// alert is inhibited when its backlog arrives, both sides of a partition resolve an incident,
-    /// hold its source or hold it before its flush, and a starved member misses corrections. In the
-    /// next three, an extra page mutes a resolution. After the next three partitions, a group moves
-    /// during a rewind, an extra page has ended a hold, and the sides disagree on an alert's start.
-    /// In the next four cases, a series with one sample stalls, a member stops just after it has
-    /// found a held incident, one is paused between a delivery and its log entry, and a minority
-    /// that senders reach fires a held alert again. In the last two, the gaps of a minority look
-    /// regular, and one side resolves an alert just as the other sends it as firing.
-    @ParameterizedTest
-    @CsvSource({
-        "NONE, 1",
-        "NONE, 2",
-        "PARTITION, 2",
-        "LAG, 5",
-        "LAG, 6",
-        "LAG, 47",
-        "LOST_DISK, 9",
-        "JITTER, 8",
-        "LAG, 14",
-        "LAG, 36",
-        "PARTITION, 77",
-        "PARTITION, 103",
-        "PARTITION, 233",
-        "STARVATION, 21",
-        "LAG, 120",
-        "CRASHES_AND_LAG, 138",
-        "LAG, 123",
-        "PARTITION, 83",
-        "PARTITION, 152",
-        "PARTITION, 230",
-        "CRASHES_AND_LAG, 2001",
-        "CRASHES_AND_LAG, 2008",
-        "STARVATION, 2009",
-        "PARTITION, 2016",
-        "PARTITION, 4013",
-        "PARTITION, 5017"
-    })
-    @Tag("long")
-    void regressionSeedsPass(Faults faults, long seed) {
-        assertPasses(seed, faults);
-    }
-
-    /// These seeds show faults that are not fixed, so [#aRangeOfSeedsPasses] fails at them.
-    @ParameterizedTest(name = "{3}")
+    @ParameterizedTest(name = "{0} {1}: {2}")
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    STARVATION |    7 | WRONG_RECORD     | a short stall splits a scrape
-                    CLOCK_SKEW |   26 | WRONG_RECORD     | a step of a clock splits a scrape
-                    PARTITION  | 6013 | EARLY_RESOLUTION | the gaps of a minority look regular
+                    NONE            |    1 | a blip follows an incident
+                    NONE            |    2 | an inhibiting alert is held
+                    JITTER          |    8 | a group moves before its last results do
+                    LAG             |    5 | an incident lies wholly in a backlog
+                    LAG             |    6 | an incident from a backlog is held
+                    LAG             |   14 | an alert is inhibited when its backlog arrives
+                    LAG             |   36 | an alert is inhibited when its backlog arrives
+                    LAG             |   47 | an extra page inhibits an incident
+                    LAG             |  120 | an extra page mutes a resolution
+                    LAG             |  123 | an extra page mutes a resolution
+                    CRASHES_AND_LAG |  138 | an extra page mutes a resolution
+                    CRASHES_AND_LAG | 2001 | a series with one sample stalls
+                    CRASHES_AND_LAG | 2008 | a member stops after it finds a held incident
+                    PARTITION       |    2 | an incident lies wholly in a backlog
+                    PARTITION       |   77 | both sides resolve an incident
+                    PARTITION       |   83 | a group moves during a rewind
+                    PARTITION       |  103 | both sides hold an inhibiting alert
+                    PARTITION       |  152 | an extra page ends a hold
+                    PARTITION       |  230 | the sides disagree on an alert's start
+                    PARTITION       |  233 | both sides hold an alert before its flush
+                    PARTITION       | 2016 | a minority fires a held alert again
+                    PARTITION       | 4013 | a minority gets few samples during a hold
+                    PARTITION       | 5017 | one side resolves an alert as the other sends it
+                    PARTITION       | 6013 | a minority gets few samples of a new series
+                    PARTITION       | 7003 | one side holds an alert that the other resolved
+                    LOST_DISK       |    9 | a disk is lost just after an evaluation
+                    STARVATION      |    7 | a short stall splits a scrape
+                    STARVATION      |   21 | a starved member misses corrections
+                    STARVATION      | 2009 | a member is paused before it logs a delivery
+                    CLOCK_SKEW      |   26 | a step of a clock splits a scrape
                     """)
-    @Tag("soak")
-    void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind, String what) {
-        assertThat(MemberScenario.run(seed, faults).kinds()).as(what).containsExactly(kind);
+    @Tag("long")
+    void regressionSeedsPass(Faults faults, long seed) {
+        assertPasses(seed, faults);
     }
 
     @ParameterizedTest

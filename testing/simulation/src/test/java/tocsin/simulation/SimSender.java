@@ -6,12 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /// Sends samples through a load balancer as Prometheus does: in order, one request at a time, and
 /// again until a member has accepted them.
@@ -22,11 +21,17 @@ final class SimSender {
     private final SimCluster cluster;
     private final RandomGenerator random;
     private final ArrayDeque<Sample> queue = new ArrayDeque<>();
-    private final NavigableMap<Instant, List<Sample>> accepted = new TreeMap<>();
+    private final Map<Instant, List<Sample>> accepted;
     private boolean sending;
     private boolean stalled;
 
     SimSender(SimCluster cluster, RandomGenerator random) {
+        this(cluster, random, new HashMap<>());
+    }
+
+    /// @param accepted gets the samples, by the time at which a member accepted them
+    SimSender(SimCluster cluster, RandomGenerator random, Map<Instant, List<Sample>> accepted) {
+        this.accepted = accepted;
         this.cluster = cluster;
         this.random = random;
     }
@@ -50,11 +55,6 @@ final class SimSender {
                     stalled = false;
                     next();
                 });
-    }
-
-    /// The samples that no member had accepted yet at a time, and one did later.
-    Stream<Sample> acceptedAfter(Instant time) {
-        return accepted.tailMap(time, false).values().stream().flatMap(List::stream);
     }
 
     private void next() {
