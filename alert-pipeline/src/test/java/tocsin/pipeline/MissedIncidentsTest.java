@@ -730,6 +730,22 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
+    /// The source was resolved before the rewind, which shows that it had ended earlier.
+    @ParameterizedTest
+    @CsvSource({"40, 'Host 50, Host 50-150'", "200, ''"})
+    void soIsOneThatASourceHasHiddenWhichIsResolvedByNow(int realEnd, String pages) {
+        Member a = start("a");
+        hideAnIncident(a, start("b"));
+        advanceTo(200);
+        send(a, ended("Site", 0, 200));
+        world.advance(60);
+
+        a.pipeline.rewound(List.of(ended("Site", 0, realEnd)));
+        world.advance(60);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
     @Test
     void oneThatWasNotifiedDuringAHoldIsNotRepeatedWhenARewindExtendsTheGap() {
         Member a = start("a");

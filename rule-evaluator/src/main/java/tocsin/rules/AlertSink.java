@@ -50,7 +50,7 @@ public interface AlertSink {
     default void foundLate(List<Alert> alerts) {}
 
     /// Announces the recent incidents of alerts after a rewind, oldest first, before the other
-    /// methods get what follows from them. Several may have been sent as one. By default, this is
-    /// ignored. Does not block.
+    /// methods get what follows from them. Several may have been sent as one, and one that was sent
+    /// without having begun lasts a millisecond. By default, this is ignored. Does not block.
     default void rewound(List<Alert> incidents) {}
 }

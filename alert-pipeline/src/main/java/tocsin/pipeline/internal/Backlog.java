@@ -11,6 +11,7 @@ import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
 import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -142,12 +144,12 @@ public final class Backlog implements AlertStore.Listener {
 
     /// Takes the incidents that a rewind has found, oldest first for each alert.
     public void rewound(List<Alert> incidents) {
+        Map<Labels, List<Lifetime>> ended = endedSources.byLabels();
         incidents.stream()
                 .collect(
                         Collectors.groupingBy(
-                                Alert::fingerprint, LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .forEach(hidden::rewound);
+                                Alert::labels, LinkedHashMap::new, Collectors.toList()))
+                .forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
     }
 
     private Admitted admit(List<Alert> alerts, boolean missed) {

@@ -6,8 +6,11 @@ import tocsin.labels.Labels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Remembers when the sources of inhibitions fired. The alert store has only the last occurrence of
 /// an alert, and forgets that too. At the limit, the oldest are forgotten, so that their targets
@@ -40,6 +43,10 @@ final class EndedSources {
 
     void forEach(Consumer<Lifetime> each) {
         ended.values().forEach(each);
+    }
+
+    Map<Labels, List<Lifetime>> byLabels() {
+        return ended.values().stream().collect(Collectors.groupingBy(Lifetime::labels));
     }
 
     int size() {

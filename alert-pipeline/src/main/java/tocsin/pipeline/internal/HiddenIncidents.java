@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
@@ -84,21 +85,31 @@ final class HiddenIncidents {
     }
 
     /// Applies the incidents of one alert that a rewind has found, oldest first.
-    void rewound(List<Alert> incidents) {
+    ///
+    /// @param ended its occurrences that have been resolved, if it is a source
+    void rewound(List<Alert> incidents, List<Lifetime> ended) {
         Alert last = incidents.getLast();
         if (last.isResolved(last.updatedAt()) && parts.holds().knows(last.labels())) {
-            searchSoon();
-            lastIncidents.put(last.fingerprint(), last);
+            mayHaveGoneOn(last);
         }
         if (parts.holds().isSource(last.labels())) {
             Optional<Lifetime> source = firingSource(last);
-            List<Lifetime> before = source.map(parts.holds()::withoutGaps).orElse(List.of());
-            parts.holds().correct(source.map(Lifetime::start).orElse(last.startsAt()), incidents);
-            List<Lifetime> after = source.map(parts.holds()::withoutGaps).orElse(List.of());
-            if (!after.containsAll(before)) {
-                doubt(before);
-            }
+            List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
+            var before = new LinkedHashSet<>(withoutGaps(known));
+            parts.holds()
+                    .correct(
+                            source.map(Lifetime::start).orElse(last.startsAt()),
+                            known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
+                            incidents);
+            withoutGaps(known).forEach(before::remove);
+            doubt(List.copyOf(before));
         }
+    }
+
+    private List<Lifetime> withoutGaps(List<Lifetime> occurrences) {
+        return occurrences.stream()
+                .flatMap(each -> parts.holds().withoutGaps(each).stream())
+                .toList();
     }
 
     /// How long the stored version of an alert has been inhibiting others, if it is open.
@@ -137,6 +148,11 @@ final class HiddenIncidents {
         foundLate.add(alert);
     }
 
+    private void mayHaveGoneOn(Alert incident) {
+        searchSoon();
+        lastIncidents.put(incident.fingerprint(), incident);
+    }
+
     /// Other corrections follow within a moment, also from other members.
     private void searchSoon() {
         if (believed.isEmpty()
@@ -161,9 +177,8 @@ final class HiddenIncidents {
         believed.clear();
         unnotified.clear();
         foundLate.clear();
-        lastIncidents.values().forEach(incident -> judgeLonger(incident, truth));
+        List<Alert> last = List.copyOf(lastIncidents.values());
         lastIncidents.clear();
-        late.stream().filter(this::isQueued).forEach(this::foundLate);
         Instant now = parts.loop().now();
         Set<Fingerprint> reopened =
                 reopen(
@@ -172,6 +187,14 @@ final class HiddenIncidents {
                                         each.isResolved(now) && doubted.test(each.endingAt(now)))
                                 .toList(),
                         truth);
+        for (Alert incident : last) {
+            if (reopened.contains(incident.fingerprint())) {
+                mayHaveGoneOn(incident);
+            } else {
+                judgeLonger(incident, truth);
+            }
+        }
+        late.stream().filter(this::isQueued).forEach(this::foundLate);
         for (Alert alert : stored) {
             Fingerprint id = alert.fingerprint();
             if (!alert.isResolved(now)) {
@@ -204,7 +227,7 @@ final class HiddenIncidents {
     }
 
     /// Has the muted resolutions of incidents sent after all, if nothing muted their real ends.
-    /// Returns the alerts that had one.
+    /// Returns the alerts that had one. They are judged later, or a skip would mute it again.
     private Set<Fingerprint> reopen(List<Alert> ended, PastMuting truth) {
         record Target(LogKey key, Duration repeatInterval) {}
         var due = new LinkedHashMap<Target, Set<Fingerprint>>();

@@ -95,8 +95,9 @@ public final class Holds {
     /// Replaces the gaps of a source by those that a rewind has found.
     ///
     /// @param start when it began, as far as the pipeline knows
+    /// @param until how long it is known to have fired
     /// @param incidents oldest first, and at least one
-    void correct(Instant start, List<Alert> incidents) {
+    void correct(Instant start, Instant until, List<Alert> incidents) {
         var gaps = new ArrayList<Gap>();
         Instant from = start;
         for (Alert incident : incidents) {
@@ -106,6 +107,10 @@ public final class Holds {
             from = incident.endsAt();
         }
         Alert last = incidents.getLast();
+        Instant judged = Instants.earlier(until, last.updatedAt());
+        if (from.isBefore(judged)) {
+            gaps.add(new Gap(from, judged));
+        }
         Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
         Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
         if (!end.equals(held) || !gaps.equals(gapsOf(last.labels()))) {

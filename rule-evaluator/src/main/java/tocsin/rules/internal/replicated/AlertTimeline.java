@@ -51,7 +51,11 @@ public record AlertTimeline(
     }
 
     /// An incident that has ended.
-    public record Span(Instant start, Instant end) {}
+    public record Span(Instant start, Instant end) {
+        public boolean overlaps(Span other) {
+            return start.isBefore(other.end) && other.start.isBefore(end);
+        }
+    }
 
     public AlertTimeline {
         episodes = newest(episodes);

@@ -15,6 +15,7 @@ import tocsin.rules.internal.replicated.RuleAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,6 +70,7 @@ final class Comparison {
     ///
     /// @param results the annotations that the alert had in earlier incidents, by their start
     RuleAlert compareRewound(RuleAlert alert, Instant from, Map<Instant, AlertResult> results) {
+        announce(alert, from);
         return compare(
                 alert,
                 results,
@@ -76,6 +78,29 @@ final class Comparison {
                         entry.wasResolved()
                                 && !entry.fromBacklog()
                                 && entry.updatedAt().isAfter(from));
+    }
+
+    /// Announces when an alert that was sent has really fired. A page that was resolved before the
+    /// rewind may have been extra too.
+    private void announce(RuleAlert alert, Instant from) {
+        List<LedgerEntry> entries = ledger.of(rule.key(), alert.labels().fingerprint());
+        if (entries.isEmpty()) {
+            return;
+        }
+        var incidents = new ArrayList<>(ended(alert, entries));
+        if (alert.state().orElse(null) instanceof AlertState.Firing firing) {
+            incidents.add(new Span(firing.firedAt(), Instant.MAX));
+        }
+        for (LedgerEntry entry : entries) {
+            var start = new Span(entry.start(), entry.withdrawnEnd());
+            if (entry.status() instanceof LedgerEntry.Closed closed
+                    && closed.end().isAfter(from)
+                    && incidents.stream().noneMatch(start::overlaps)) {
+                incidents.add(start);
+            }
+        }
+        incidents.sort(Comparator.comparing(Span::start));
+        incidents.forEach(incident -> batch.addRewound(alert.labels(), incident, situation.at()));
     }
 
     private RuleAlert compare(
@@ -89,13 +114,6 @@ final class Comparison {
                                 ? Sender.Input.OVERDUE
                                 : Sender.Input.COMPLETE;
         List<Span> ended = ended(alert, entries);
-        if (situation.occasion() == Sender.Occasion.REWIND && !entries.isEmpty()) {
-            ended.forEach(incident -> batch.addRewound(alert.labels(), incident, situation.at()));
-            if (alert.state().orElse(null) instanceof AlertState.Firing firing) {
-                batch.addRewound(
-                        alert.labels(), new Span(firing.firedAt(), Instant.MAX), situation.at());
-            }
-        }
         RuleAlert after = alert;
         for (Sender.Message message :
                 Sender.decide(new Sender.Fold(alert.state(), ended), entries, input, situation)) {
