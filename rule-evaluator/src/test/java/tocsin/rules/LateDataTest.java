@@ -314,6 +314,19 @@ class LateDataTest {
                 .containsExactly("0-150", "210-");
     }
 
+    @Test
+    void aRewindAnnouncesThatAResolvedPageWasExtra() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, 330));
+        cluster.scrape(REQUESTS, high(180, 240), PUNCTUAL);
+        cluster.tolerance = Duration.ZERO;
+        load("{alert: Alone, expr: 'requests == 1 unless last_over_time(load[30s])'}");
+        passUntil(400);
+        assertThat(pages()).containsExactly("180-240");
+        assertThat(cluster.rewound)
+                .map(alert -> time(alert.startsAt()) + "-" + time(alert.endsAt()))
+                .containsExactly("180-180");
+    }
+
     /// Two of three gaps span a lost sample, as on one side of a partition.
     @Test
     void aSeriesThatOftenLacksSamplesIsStillOverdue() {
@@ -329,9 +342,39 @@ class LateDataTest {
     void aGapHoldsAnAlertThatWasKeptFiringSince() {
         cluster.scrape(LOAD, high(0, 300), outage(285, 300));
         load("{alert: High, expr: 'max_over_time(load[30s]) == 1', keep_firing_for: 1m}");
-        passUntil(500);
+        passUntil(700);
         assertThat(pages()).containsExactly("0-360");
-        assertThat(time(cluster.pager.pages().getFirst().resolved)).isEqualTo("390");
+        assertThat(time(cluster.pager.pages().getFirst().resolved)).isEqualTo("660");
+    }
+
+    /// With the missing samples, each rule would still fire when the gap has left its window.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expr: 'last_over_time(load[15s]) > 0', for: 3m, keep_firing_for: 1m",
+                "expr: 'last_over_time(load[15s]) > 0 and on (host) (load == 2 or ALERTS)'"
+            })
+    void aGapThatIsNotFilledHoldsForTheTolerance(String rule) {
+        cluster.scrape(
+                LOAD,
+                second -> second < 60 ? 2 : high(0, 435).applyAsDouble(second),
+                outage(210, 300));
+        load("{alert: High, " + rule + "}");
+        passUntil(700);
+        Page page = cluster.pager.pages().getFirst();
+        assertThat(Duration.between(page.end, page.resolved).toSeconds()).isEqualTo(300);
+    }
+
+    @Test
+    void anOldGapDoesNotHoldAnAlertBecauseAnotherIsHeld() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, NEVER));
+        cluster.scrape(LOAD.with("host", "b"), high(0, 300), outage(180, 195));
+        load("{alert: High, expr: 'last_over_time(load[30s]) == 1'}");
+        passUntil(400);
+        assertThat(cluster.pager.pages())
+                .filteredOn(page -> page.labels.get("host").equals("b"))
+                .extracting(page -> time(page.resolved))
+                .containsExactly("300");
     }
 
     @Test

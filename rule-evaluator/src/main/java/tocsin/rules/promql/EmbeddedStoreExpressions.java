@@ -158,7 +158,7 @@ public final class EmbeddedStoreExpressions implements Expressions {
         public List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException {
             long horizon = Math.max(engine.lookback().toMillis(), tolerance().toMillis());
             long end = at - read.offset();
-            long windowStart = end - Math.min(read.range(), horizon);
+            long gapIsReadFor = read.offset() + Math.min(read.range(), horizon);
             long from = since - read.offset() - horizon;
             var found = new ArrayList<InputSeries>();
             var samples = new SampleBuffer();
@@ -168,8 +168,10 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     // The older samples give the interval of a series that is leaving the lookback.
                     series.read(from - horizon, end, samples);
                     if (samples.size() > 0 && samples.timestamp(samples.size() - 1) > from) {
-                        long lag = SeriesLag.of(samples, windowStart, end);
-                        found.add(new InputSeries(series.labels(), lag));
+                        SeriesLag.Gap gap = SeriesLag.lastGap(samples, end);
+                        found.add(
+                                new InputSeries(
+                                        series.labels(), gap.length(), gap.end() + gapIsReadFor));
                     }
                 }
             } catch (SourceException e) {

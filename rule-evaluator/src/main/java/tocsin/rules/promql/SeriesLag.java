@@ -13,30 +13,36 @@ final class SeriesLag {
     /// By how much of their interval the times of scrapes vary.
     private static final double PRECISION = 0.02;
 
+    /// A time without samples.
+    ///
+    /// @param end the time of the next sample, or the earliest that it can have if it is overdue
+    record Gap(long length, long end) {
+        static final Gap NONE = new Gap(0, Long.MIN_VALUE / 2);
+    }
+
     private SeriesLag() {}
 
-    /// The length of a gap at the end of a series, or of one that ended after `windowStart`. It is
-    /// 0 if there is none; a stale marker shows that no sample is missing, and one sample gives no
-    /// interval.
+    /// The newest gap of a series. A stale marker shows that no sample is missing, and one sample
+    /// gives no interval.
     ///
     /// @param samples at least one, and none after `at`
-    static long of(SampleBuffer samples, long windowStart, long at) {
+    static Gap lastGap(SampleBuffer samples, long at) {
         int last = samples.size() - 1;
         if (last == 0) {
-            return 0;
+            return Gap.NONE;
         }
         long interval = interval(samples);
         long age = at - samples.timestamp(last);
         if (!StaleMarker.is(samples.value(last)) && age > interval) {
-            return age;
+            return new Gap(age, at + 1);
         }
-        for (int i = last; i > 0 && samples.timestamp(i) > windowStart; i--) {
+        for (int i = last; i > 0; i--) {
             long gap = samples.timestamp(i) - samples.timestamp(i - 1);
             if (gap > interval + interval / 2 && !StaleMarker.is(samples.value(i - 1))) {
-                return gap;
+                return new Gap(gap, samples.timestamp(i));
             }
         }
-        return 0;
+        return Gap.NONE;
     }
 
     /// The lower quartile of the times between the samples, or the shortest if the quartile is a

@@ -30,6 +30,6 @@ class SeriesLagTest {
         }
         long at = time + 1000 * age;
 
-        assertThat(SeriesLag.of(samples, at, at)).as(what).isEqualTo(1000 * lag);
+        assertThat(SeriesLag.lastGap(samples, at).length()).as(what).isEqualTo(1000 * lag);
     }
 }

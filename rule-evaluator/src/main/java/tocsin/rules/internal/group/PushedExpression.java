@@ -28,12 +28,7 @@ public interface PushedExpression extends Expression {
     ///
     /// @param matchers empty if it may read any series
     /// @param range the length of its windows; 0 for an instant selector
-    record Read(List<Matcher> matchers, long offset, long range, long reach) {
-        /// The same, with windows that begin earlier.
-        public Read widenedBy(long millis) {
-            return new Read(matchers, offset, range + millis, reach + millis);
-        }
-    }
+    record Read(List<Matcher> matchers, long offset, long range, long reach) {}
 
     /// Evaluates a past time again, without cached results. Blocks.
     ///
@@ -42,15 +37,16 @@ public interface PushedExpression extends Expression {
     List<Sample> evaluateAgain(long at, Optional<Predicate<Labels>> unwritten)
             throws EvaluationException;
 
-    /// The series of one selector that were read around `since`, and their lag at `at`. Blocks.
+    /// The series of one selector that were read around `since`, and their gaps up to `at`. Blocks.
     ///
     /// @throws EvaluationException if the storage fails
     List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException;
 
     /// A series that a selector reads.
     ///
-    /// @param lag the length of the gap that makes it overdue; 0 if it lacks no sample
-    record InputSeries(Labels labels, long lag) {}
+    /// @param lag the length of its newest gap; 0 if it lacks no sample
+    /// @param completeFrom evaluations from this time on read no gap
+    record InputSeries(Labels labels, long lag, long completeFrom) {}
 
     /// The last sample in `(fromExclusive, toInclusive]` of each matching series, including stale
     /// markers. Blocks.

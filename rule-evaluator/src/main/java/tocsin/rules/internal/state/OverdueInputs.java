@@ -16,9 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
-/// Which of the alerts that have left a rule's result depend on series that are overdue, or whose
-/// backlog is just arriving.
+/// Which of the alerts that have left a rule's result depend on series that have lacked samples
+/// since, or whose backlog is just arriving. A gap counts until it is filled, because a rule can
+/// remember its effect: through `for`, `keep_firing_for` or its own results.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -30,7 +32,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
 
     /// Checks the open alerts that a result lacks. Blocks.
     ///
-    /// @param open each with the time from which its input matters, in the clock of `at`
+    /// @param open each with the time at which it left the result, in the clock of `at`
     /// @throws EvaluationException if the storage fails
     public static OverdueInputs find(
             RuleSpec.Alerting rule,
@@ -48,23 +50,26 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         var ignored = new HashSet<>(rule.labels().keySet());
         ignored.add(Labels.ALERT_NAME);
         long since = absent.values().stream().reduce(at, Math::min);
-        // An alert that was kept firing has left the result that much earlier.
-        long kept = rule.keepFiringFor().toMillis();
         var alerts = new HashSet<Labels>();
-        Predicate<InputSeries> isOverdue =
-                input -> input.lag() > 0 || isArriving.test(input.labels());
+        ToLongFunction<InputSeries> completeFrom =
+                input -> isArriving.test(input.labels()) ? Long.MAX_VALUE : input.completeFrom();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
-                    source.expression()
-                            .inputs(source.read().widenedBy(kept), since - source.delay(), at);
-            List<InputSeries> overdue = inputs.stream().filter(isOverdue).toList();
-            var index = new Index(inputs, isOverdue);
+                    source.expression().inputs(source.read(), since - source.delay(), at);
+            List<InputSeries> overdue =
+                    inputs.stream()
+                            .filter(input -> completeFrom.applyAsLong(input) > since)
+                            .toList();
+            var index = new Index(inputs, completeFrom);
             List<Labels> waiting =
-                    absent.keySet().stream()
+                    absent.entrySet().stream()
                             .filter(alert ->
-                                    !overdue.isEmpty() && index.affects(alert.without(ignored)))
+                                    !overdue.isEmpty()
+                                            && index.completeFrom(alert.getKey().without(ignored))
+                                                    > alert.getValue())
+                            .map(Map.Entry::getKey)
                             .toList();
             if (!waiting.isEmpty()) {
                 alerts.addAll(waiting);
@@ -81,35 +86,37 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
     /// The series of one selector.
     private static final class Index {
         private final List<InputSeries> inputs;
-        private final Predicate<InputSeries> isOverdue;
+        private final ToLongFunction<InputSeries> ofSeries;
+        private final long ofAll;
 
         /// By an alert's label names, then by those that a series shares, then by their values.
-        private final Map<Set<String>, Map<Set<String>, Map<Labels, Boolean>>> overdue =
+        private final Map<Set<String>, Map<Set<String>, Map<Labels, Long>>> byNames =
                 new HashMap<>();
 
-        Index(List<InputSeries> inputs, Predicate<InputSeries> isOverdue) {
-            this.isOverdue = isOverdue;
+        Index(List<InputSeries> inputs, ToLongFunction<InputSeries> completeFrom) {
             this.inputs = inputs;
+            this.ofSeries = completeFrom;
+            this.ofAll = inputs.stream().mapToLong(completeFrom).max().orElse(Long.MIN_VALUE);
         }
 
-        /// Whether an alert depends on an overdue series.
-        boolean affects(Labels alert) {
-            return overdue
+        /// From when evaluations read no gap in the series that an alert depends on.
+        long completeFrom(Labels alert) {
+            return byNames
                     .computeIfAbsent(alert.toMap().keySet(), this::project)
                     .entrySet()
                     .stream()
                     .map(shared -> shared.getValue().get(alert.retain(shared.getKey())))
                     .filter(Objects::nonNull)
-                    .reduce(Boolean::logicalOr)
-                    .orElse(true);
+                    .reduce(Math::max)
+                    .orElse(ofAll);
         }
 
-        private Map<Set<String>, Map<Labels, Boolean>> project(Set<String> names) {
-            var index = new HashMap<Set<String>, Map<Labels, Boolean>>();
+        private Map<Set<String>, Map<Labels, Long>> project(Set<String> names) {
+            var index = new HashMap<Set<String>, Map<Labels, Long>>();
             for (InputSeries input : inputs) {
                 Labels shared = input.labels().retain(names);
                 index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
-                        .merge(shared, isOverdue.test(input), Boolean::logicalOr);
+                        .merge(shared, ofSeries.applyAsLong(input), Math::max);
             }
             return index;
         }

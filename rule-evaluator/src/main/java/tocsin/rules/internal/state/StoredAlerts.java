@@ -48,9 +48,13 @@ public final class StoredAlerts {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
     }
 
-    /// The alerts that are open at their receivers, each with the sample time from which its input
-    /// matters.
+    /// The alerts that are open at their receivers, each with the sample time at which it left the
+    /// rule's result, or will if it is missing at `slot`.
     public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
+        Duration keptFor =
+                rule.spec() instanceof RuleSpec.Alerting spec
+                        ? group.wholeIntervals(spec.keepFiringFor())
+                        : Duration.ZERO;
         var open = new HashMap<Labels, Long>();
         for (Fingerprint id : ledger.open(rule.key())) {
             states.get(rule.key(), id)
@@ -59,7 +63,11 @@ public final class StoredAlerts {
                                 alert.state()
                                         .filter(AlertState.Firing.class::isInstance)
                                         .flatMap(AlertState::delayedSince);
-                        Instant since = heldSince(rule.key(), id).or(() -> kept).orElse(slot);
+                        Instant since =
+                                heldSince(rule.key(), id)
+                                        .map(end -> end.minus(keptFor))
+                                        .or(() -> kept)
+                                        .orElse(slot);
                         open.put(alert.labels(), group.sampleMillis(since));
                     });
         }
