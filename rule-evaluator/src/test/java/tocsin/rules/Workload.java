@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
     public static final Duration LENGTH = Duration.ofMinutes(30);
 
     private static final long INTERVAL_MILLIS = 15_000;
+    private static final Duration LOOKBACK = Duration.ofMinutes(5);
 
     /// Between the pushes of an irregular target.
     private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(28);
@@ -152,41 +155,60 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
     ///
     /// @param withheld the samples that had not arrived when the evaluation for `at` ran
     public boolean lacksWithoutEvidence(Labels alert, Instant at, Stream<Sample> withheld) {
-        Map<Labels, Long> firstLacking =
-                withheld.filter(sample ->
-                                !Instant.ofEpochMilli(sample.timestampMillis()).isAfter(at))
+        Map<Labels, Set<Long>> lacking =
+                withheld.filter(sample -> sample.timestampMillis() <= at.toEpochMilli())
                         .filter(sample -> reads(alert, sample.labels()))
                         .collect(
-                                Collectors.toMap(
-                                        Sample::labels, Sample::timestampMillis, Math::min));
-        return !firstLacking.isEmpty()
-                && firstLacking.entrySet().stream()
-                        .noneMatch(first -> isMissed(first.getKey(), first.getValue(), at));
+                                Collectors.groupingBy(
+                                        Sample::labels,
+                                        Collectors.mapping(
+                                                Sample::timestampMillis, Collectors.toSet())));
+        long windowStart = at.minus(shortestWindow(alert)).toEpochMilli();
+        var shown = new HashSet<Boolean>();
+        lacking.forEach((series, times) -> {
+            List<Long> known = knownTimes(series, times, at);
+            long readFrom = known.isEmpty() ? 0 : Math.min(windowStart, known.getLast());
+            if (Collections.max(times) > readFrom) {
+                shown.add(isMissed(known, times, at));
+            }
+        });
+        return shown.equals(Set.of(false));
+    }
+
+    private String ruleOf(Labels alert) {
+        String name = "alert: " + alert.get(Labels.ALERT_NAME);
+        return rules.lines().filter(rule -> rule.contains(name)).findAny().orElse("");
+    }
+
+    /// Recorded series have a window too.
+    private Duration shortestWindow(Labels alert) {
+        return Duration.ofMinutes(ruleOf(alert).matches(".*(\\[|:requests).*") ? 1 : 0);
     }
 
     /// Whether an alert's rule reads a series of its own site and host, if it has any.
     private boolean reads(Labels alert, Labels series) {
-        String name = "alert: " + alert.get(Labels.ALERT_NAME);
-        return rules.lines()
-                        .anyMatch(rule ->
-                                rule.contains(name)
-                                        && rule.contains(series.get(Labels.METRIC_NAME)))
+        return ruleOf(alert).contains(series.get(Labels.METRIC_NAME))
                 && Stream.of("site", "host")
                         .filter(alert::has)
                         .allMatch(label -> alert.get(label).equals(series.get(label)));
     }
 
-    /// Whether the earlier samples of a series show at `at` that the one of this time is missing.
-    private boolean isMissed(Labels series, long timestamp, Instant at) {
-        List<Long> ages =
-                samples().stream()
-                        .filter(other -> other.labels().equals(series))
-                        .map(other -> timestamp - other.timestampMillis())
-                        .filter(age -> age > 0)
-                        .toList();
-        return ages.containsAll(List.of(INTERVAL_MILLIS, 2 * INTERVAL_MILLIS))
-                || (ages.size() > 1
-                        && Instant.ofEpochMilli(timestamp).plus(LONGEST_INTERVAL).isBefore(at));
+    private List<Long> knownTimes(Labels series, Set<Long> lacking, Instant at) {
+        return samples().stream()
+                .filter(sample -> sample.labels().equals(series))
+                .map(Sample::timestampMillis)
+                .filter(time -> time <= at.toEpochMilli() && !lacking.contains(time))
+                .toList();
+    }
+
+    /// Whether the known samples of a series show at `at` that others are missing.
+    private static boolean isMissed(List<Long> known, Set<Long> lacking, Instant at) {
+        long overdue = at.minus(LONGEST_INTERVAL).toEpochMilli();
+        return known.size() > 1
+                && known.getLast() > at.minus(LOOKBACK).toEpochMilli()
+                && (known.stream().anyMatch(time -> known.contains(time + INTERVAL_MILLIS))
+                        || lacking.stream()
+                                .anyMatch(time -> time > known.getLast() && time < overdue));
     }
 
     @Override

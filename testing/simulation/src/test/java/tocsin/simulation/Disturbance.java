@@ -33,6 +33,14 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
         return kind != Kind.DOWNTIME;
     }
 
+    /// Whether a request is still on the other side of a partition from a member at a time.
+    boolean withholds(SimSender.Accepted request, String member, Instant time) {
+        return kind == Kind.PARTITION
+                && request.at().isAfter(from)
+                && time.isBefore(to)
+                && subject.equals(member) != subject.equals(request.member());
+    }
+
     /// Whether a notification that arrived at this time may be sent again.
     boolean excusesRepeating(String sender, Instant arrived) {
         return switch (kind) {

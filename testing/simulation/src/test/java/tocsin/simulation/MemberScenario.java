@@ -12,6 +12,7 @@ import tocsin.rules.Workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Takes thirty minutes of samples to notifications on three whole members, under one kind of
 /// fault, and has a [Judge] compare what the receivers got with the plain fold over the complete
@@ -126,9 +128,6 @@ final class MemberScenario {
     private final List<Disturbance> disturbances = new ArrayList<>();
     private final List<Reference.Jitter> jitter = new ArrayList<>();
 
-    /// The scraped samples, by the time at which a member accepted them.
-    private final NavigableMap<Instant, List<Sample>> accepted = new TreeMap<>();
-
     private MemberScenario(long seed) {
         random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
@@ -168,7 +167,7 @@ final class MemberScenario {
         cluster.live().forEach((name, member) -> records.put(name, results(member)));
         Oracle oracle =
                 new Reference(seen -> new Oracle(groups, seen, loaded, end.plus(CALM)), visible)
-                        .allowing(jitter, accepted, records.values(), end)
+                        .allowing(jitter, accepted(), records.values(), end)
                         .oracle();
         // The stalls that a starved member causes recur, and so raise the settle time.
         Duration settle =
@@ -206,19 +205,36 @@ final class MemberScenario {
                 violations, received, workload + lines(disturbances) + lines(oracle.incidents));
     }
 
-    /// The second after the settle time covers its margin and the network.
+    /// Whether that holds on any member. The second after the settle time covers its margin and the
+    /// network.
     private boolean lackedWithoutEvidence(Labels alert, Instant at, Duration settle) {
         Instant evaluated = at.plus(settle).plusSeconds(1);
-        return workload.lacksWithoutEvidence(
-                alert,
-                at,
-                accepted.tailMap(evaluated, false).values().stream().flatMap(List::stream));
+        return cluster.names().stream()
+                .map(member -> withheld(member, evaluated))
+                .anyMatch(withheld -> workload.lacksWithoutEvidence(alert, at, withheld));
+    }
+
+    /// The samples that had not reached a member at a time, and did later.
+    private Stream<Sample> withheld(String member, Instant time) {
+        return accepted().stream()
+                .filter(request ->
+                        request.at().isAfter(time)
+                                || disturbances.stream()
+                                        .anyMatch(each -> each.withholds(request, member, time)))
+                .flatMap(request -> request.samples().stream());
+    }
+
+    private List<SimSender.Accepted> accepted() {
+        return senders.stream()
+                .flatMap(sender -> sender.accepted().stream())
+                .sorted(Comparator.comparing(SimSender.Accepted::at))
+                .toList();
     }
 
     /// Returns the samples for the reference, by the earliest evaluation time that sees them.
     private NavigableMap<Instant, List<Sample>> sendScrapes() {
         for (List<Workload.Scrape> site : workload.scrapes()) {
-            var sender = new SimSender(cluster, random.split(), accepted);
+            var sender = new SimSender(cluster, random.split());
             for (Workload.Scrape scrape : site) {
                 sender.send(scrape.at(), scrape.samples().subList(0, 2));
                 sender.send(scrape.at().plus(BATCHING), scrape.samples().subList(2, 5));

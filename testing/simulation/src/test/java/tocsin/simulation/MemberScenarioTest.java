@@ -68,6 +68,11 @@ final class MemberScenarioTest {
                     PARTITION       | 5017 | one side resolves an alert as the other sends it
                     PARTITION       | 6013 | a minority gets few samples of a new series
                     PARTITION       | 7003 | one side holds an alert that the other resolved
+                    PARTITION       | 7107 | a minority gets every second sample of a new series
+                    PARTITION       | 7114 | a held alert is pending, and would be kept firing
+                    PARTITION       | 7127 | a gap ends an alert that reads its own state
+                    PARTITION       | 7161 | a resolved extra page has muted a resolution
+                    PARTITION       | 7193 | one side gets no sample of a new series
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections

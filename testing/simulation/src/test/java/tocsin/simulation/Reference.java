@@ -51,11 +51,11 @@ final class Reference {
 
     /// Returns this reference with the evaluations that jitter explains.
     ///
-    /// @param accepted the samples by the time at which a member accepted them
+    /// @param accepted the senders' requests, oldest first
     /// @param records what the rules of each member have written
     Reference allowing(
             List<Jitter> periods,
-            NavigableMap<Instant, List<Sample>> accepted,
+            List<SimSender.Accepted> accepted,
             Collection<Map<Labels, NavigableMap<Long, Double>>> records,
             Instant end) {
         Instant at = firstDifference(records, end);
@@ -68,17 +68,17 @@ final class Reference {
             return this;
         }
         var missed = new HashSet<Sample>();
-        for (var request :
-                accepted.subMap(earliestStart.get(), true, at.plus(LONGEST_JITTER), true)
-                        .reversed()
-                        .entrySet()) {
-            long oldest = request.getKey().minus(LONGEST_JITTER).toEpochMilli();
+        for (SimSender.Accepted request : accepted.reversed()) {
+            if (request.at().isBefore(earliestStart.get())) {
+                break;
+            }
+            long oldest = request.at().minus(LONGEST_JITTER).toEpochMilli();
             List<Sample> late =
-                    request.getValue().stream()
+                    request.samples().stream()
                             .filter(sample -> sample.timestampMillis() <= at.toEpochMilli())
                             .toList();
             if (late.stream().anyMatch(sample -> sample.timestampMillis() < oldest)) {
-                return this;
+                break;
             }
             if (missed.addAll(late)) {
                 Reference other = without(missed, at);

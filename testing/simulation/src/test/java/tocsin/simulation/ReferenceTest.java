@@ -57,7 +57,7 @@ final class ReferenceTest {
                         List.of(
                                 new Reference.Jitter(
                                         from, at.plusSeconds(60), Duration.ofSeconds(5))),
-                        new TreeMap<>(Map.of(at.plusSeconds(late), List.of(last))),
+                        List.of(new SimSender.Accepted(at.plusSeconds(late), "a", List.of(last))),
                         List.of(record),
                         end);
 

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -21,17 +19,14 @@ final class SimSender {
     private final SimCluster cluster;
     private final RandomGenerator random;
     private final ArrayDeque<Sample> queue = new ArrayDeque<>();
-    private final Map<Instant, List<Sample>> accepted;
+    private final List<Accepted> accepted = new ArrayList<>();
     private boolean sending;
     private boolean stalled;
 
-    SimSender(SimCluster cluster, RandomGenerator random) {
-        this(cluster, random, new HashMap<>());
-    }
+    /// A request that a member has accepted.
+    record Accepted(Instant at, String member, List<Sample> samples) {}
 
-    /// @param accepted gets the samples, by the time at which a member accepted them
-    SimSender(SimCluster cluster, RandomGenerator random, Map<Instant, List<Sample>> accepted) {
-        this.accepted = accepted;
+    SimSender(SimCluster cluster, RandomGenerator random) {
         this.cluster = cluster;
         this.random = random;
     }
@@ -57,6 +52,10 @@ final class SimSender {
                 });
     }
 
+    List<Accepted> accepted() {
+        return accepted;
+    }
+
     private void next() {
         if (sending || stalled || queue.isEmpty()) {
             return;
@@ -78,8 +77,7 @@ final class SimSender {
                                 throw new IllegalStateException(
                                         member.name() + " refused " + refused);
                             }
-                            accepted.computeIfAbsent(cluster.time.now(), _ -> new ArrayList<>())
-                                    .addAll(batch);
+                            accepted.add(new Accepted(cluster.time.now(), member.name(), batch));
                             sending = false;
                             next();
                         });
