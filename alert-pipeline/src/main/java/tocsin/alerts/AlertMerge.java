@@ -58,6 +58,14 @@ public final class AlertMerge {
         return posted.startsAt().isAfter(known.updatedAt());
     }
 
+    /// Whether `posted` is a later occurrence that began before the resolution of `known` arrived.
+    /// [#of] would then join it with the versions of `known` that other members have left behind.
+    static boolean isBackdatedOccurrence(Alert known, Alert posted) {
+        return known.isResolved(known.updatedAt())
+                && posted.startsAt().isAfter(known.startsAt())
+                && !isNewOccurrence(known, posted);
+    }
+
     /// Makes a posted alert newer than the known version, even if a member with a fast clock
     /// received that one.
     static Alert after(Alert known, Alert posted, Instant now) {

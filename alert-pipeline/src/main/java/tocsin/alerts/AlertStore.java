@@ -212,12 +212,17 @@ public final class AlertStore {
                         alert.updatedAt().isBefore(earliest) ? alert.heardAt(earliest) : alert);
         listeners.forEach(listener -> listener.arrived(old, version));
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
-        before.sources().stream()
-                .filter(source -> !source.equals(self))
-                .forEach(source -> writes.put(new AlertKey(before.bits(), source), version));
+        replaceOthers(before, version, writes);
         writes.put(new AlertKey(before.bits(), self), version);
         var _ = trackWrite(writes.done().toCompletableFuture(), List.of(before));
         return true;
+    }
+
+    private void replaceOthers(
+            Tracked alert, Alert version, ReplicatedMap.Writes<AlertKey, Alert> writes) {
+        alert.sources().stream()
+                .filter(source -> !source.equals(self))
+                .forEach(source -> writes.put(new AlertKey(alert.bits(), source), version));
     }
 
     /// Returns false if a limit rejected the alert.
@@ -242,6 +247,9 @@ public final class AlertStore {
                 before == null
                         ? posted
                         : AlertMerge.onto(before.alert(), withinMemory(before, posted));
+        if (before != null && AlertMerge.isBackdatedOccurrence(before.alert(), merged)) {
+            replaceOthers(before, merged, writes);
+        }
         writes.put(new AlertKey(posted.labels().fingerprintBits(), self), merged);
         Tracked after = known.get(posted.labels().fingerprintBits());
         if (after != null) {

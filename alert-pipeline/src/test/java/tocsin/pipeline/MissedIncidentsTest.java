@@ -765,6 +765,23 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).filteredOn("Host 40"::equals).hasSize(1);
     }
 
+    /// The first member's last version is newer than that start.
+    @Test
+    void anIncidentThatBeganBeforeTheLastWasResolvedOnAnotherMemberKeepsItsStart() {
+        Member a = start("a");
+        Member b = start("b");
+        advanceTo(100);
+        send(a, firing("Disk", 0));
+        advanceTo(130);
+        send(b, ended("Disk", 0, 40));
+        advanceTo(500);
+
+        send(b, firing("Disk", 90));
+        world.advance(100);
+
+        assertThat(pagesOf("Disk")).containsExactly("Disk 0", "Disk 0-40", "Disk 90");
+    }
+
     @Test
     void anAlertFromAClockThatIsAheadCanBeFoundLateAndRewound() {
         Member a = start("a");
