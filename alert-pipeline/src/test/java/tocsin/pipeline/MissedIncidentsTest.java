@@ -746,6 +746,27 @@ final class MissedIncidentsTest {
         assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "205, 'Host 50, Host 50-150'",
+        "260, 'Host 200, Host 200-260, Host 50, Host 50-150'"
+    })
+    void soIsOneThatTheNextHasReplacedInTheStore(int endOfNext, String pages) {
+        Member a = start("a");
+        Member b = start("b");
+        hideAnIncident(a, b);
+        send(a, firing("Site", 0));
+        send(b, firing("Host", 200));
+        advanceTo(endOfNext);
+        send(b, ended("Host", 200, endOfNext));
+        advanceTo(300);
+
+        send(a, ended("Site", 0, 40));
+        world.advance(90);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
     @Test
     void oneThatWasNotifiedDuringAHoldIsNotRepeatedWhenARewindExtendsTheGap() {
         Member a = start("a");

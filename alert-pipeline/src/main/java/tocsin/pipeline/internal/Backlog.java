@@ -16,7 +16,7 @@ import tocsin.loop.EventLoop;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
-import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.silence.Silences;
 
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class Backlog implements AlertStore.Listener {
     private final Parts parts;
     private final BacklogTable table;
     private final DeliveryProgress progress;
-    private final EndedSources endedSources = new EndedSources();
+    private final EndedAlerts endedSources = new EndedAlerts(20_000, Duration.ofDays(1));
     private final HiddenIncidents hidden;
     private final Gauge endedSourcesGauge;
 
@@ -314,6 +314,7 @@ public final class Backlog implements AlertStore.Listener {
     }
 
     private void remember(Alert alert) {
+        hidden.remember(alert);
         if (alert.isResolved(parts.loop().now()) && parts.holds().isSource(alert.labels())) {
             endedSources.observe(
                     table.missed(alert).map(BacklogEntry::alert).orElse(alert), parts.loop().now());

@@ -8,7 +8,7 @@ import tocsin.nflog.NotificationLog;
 import tocsin.notify.Muting.Cause;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
-import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -47,6 +47,7 @@ final class HiddenIncidents {
     /// How long sources were taken to fire. Each has one stored alert, and they are soon cleared.
     private final List<Lifetime> believed = new ArrayList<>();
 
+    private final EndedAlerts endedTargets = new EndedAlerts(5_000, Duration.ofHours(3));
     private final Set<Fingerprint> unnotified = new LinkedHashSet<>();
     private final Set<Fingerprint> foundLate = new LinkedHashSet<>();
 
@@ -61,6 +62,15 @@ final class HiddenIncidents {
         this.parts = parts;
         this.progress = progress;
         this.past = past;
+    }
+
+    /// Keeps the times of an ended alert that may have been inhibited, since its next occurrence
+    /// replaces it in the store.
+    void remember(Alert alert) {
+        Instant now = parts.loop().now();
+        if (alert.isResolved(now) && parts.routing().get().canBeInhibited(alert)) {
+            endedTargets.observe(alert, now);
+        }
     }
 
     /// Call it before a rule's alert is resolved or held.
@@ -208,6 +218,43 @@ final class HiddenIncidents {
                                 : skipsBefore(alert, belief).size();
                 judgeEnded(alert, truth, before, reopened.contains(id));
             }
+        }
+        replacedSince(since).forEach(incident -> judgeReplaced(incident, truth, belief));
+    }
+
+    /// The targets that ended after a time and have fired again, with the later one's annotations.
+    private List<Alert> replacedSince(Instant time) {
+        var replaced = new ArrayList<Alert>();
+        endedTargets.forEach(earlier -> {
+            Alert last = parts.alerts().get(earlier.labels().fingerprint());
+            if (last != null
+                    && earlier.end().isAfter(time)
+                    && !earlier.end().isAfter(last.startsAt())) {
+                replaced.add(
+                        new Alert(
+                                last.labels(),
+                                last.annotations(),
+                                earlier.start(),
+                                earlier.end(),
+                                parts.loop().now(),
+                                last.generatorUrl(),
+                                false));
+            }
+        });
+        return replaced;
+    }
+
+    private void judgeReplaced(Alert incident, PastMuting truth, PastMuting belief) {
+        List<Route> routes = routes(incident);
+        BacklogTable table = parts.table();
+        if (belief.skips(incident, routes).size() == routes.size()
+                && truth.skips(incident, routes).size() < routes.size()
+                && table.of(incident).isEmpty()
+                && table.hasRoom(incident)) {
+            var _ =
+                    table.put(
+                            BacklogEntry.waiting(
+                                    incident, incident.updatedAt(), parts.peers().self()));
         }
     }
 

@@ -6,7 +6,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
 import tocsin.memory.MemoryPool;
-import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.pipeline.internal.HoldSchema.Gap;
 import tocsin.pipeline.internal.HoldSchema.Hold;
 import tocsin.replica.ReplicatedMap;

@@ -8,7 +8,7 @@ import tocsin.labels.Matcher;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Muting.MuteStage;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
-import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.routing.Route;
 import tocsin.silence.Silence;
 

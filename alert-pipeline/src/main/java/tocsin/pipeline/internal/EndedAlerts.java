@@ -12,12 +12,11 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Remembers when the sources of inhibitions fired. The alert store has only the last occurrence of
-/// an alert, and forgets that too. At the limit, the oldest are forgotten, so that their targets
-/// are notified.
-final class EndedSources {
-    private static final int MAX_SOURCES = 20_000;
-    private static final Duration RETENTION = Duration.ofDays(1);
+/// Remembers when the sources or the targets of inhibitions fired. The alert store has only the
+/// last occurrence of an alert, and forgets that too. At the limit, the oldest are forgotten.
+final class EndedAlerts {
+    private final int limit;
+    private final Duration retention;
 
     private final SequencedMap<BacklogEntry.Key, Lifetime> ended = new LinkedHashMap<>();
 
@@ -28,14 +27,19 @@ final class EndedSources {
         }
     }
 
-    /// Remembers a source if it has ended.
+    EndedAlerts(int limit, Duration retention) {
+        this.limit = limit;
+        this.retention = retention;
+    }
+
+    /// Remembers an alert if it has ended.
     void observe(Alert alert, Instant now) {
         if (!alert.isResolved(now)) {
             return;
         }
         ended.putLast(BacklogEntry.Key.of(alert), Lifetime.of(alert));
-        Instant oldest = now.minus(RETENTION);
-        while (ended.size() > MAX_SOURCES
+        Instant oldest = now.minus(retention);
+        while (ended.size() > limit
                 || (!ended.isEmpty() && ended.firstEntry().getValue().end().isBefore(oldest))) {
             ended.pollFirstEntry();
         }
