@@ -328,17 +328,20 @@ final class Judge {
             }
         }
         // From when nothing has fired for the tolerance, the page must be resolved.
+        Instant withdrawnBy = deadline(page.opened(), Duration.ZERO);
         Instant quiet =
                 lackedSamples(page.first().start(), page.opened())
-                        ? deadline(page.opened(), Duration.ZERO)
+                        ? withdrawnBy
                         : page.first().start();
         for (Incident each : ofAlert) {
             if (each.start().isBefore(dueBy(quiet, delay)) && each.end().isAfter(quiet)) {
                 quiet = Collections.min(List.of(each.end(), end));
             }
         }
+        // An extra page ends with its rewind, which may come sooner.
+        Instant endsFrom = quiet.equals(withdrawnBy) ? page.opened() : quiet;
         if (page.closed().isAfter(dueBy(quiet, delay))
-                && !mayBeInhibited(alert, quiet, dueBy(quiet, delay))) {
+                && !mayBeInhibited(alert, endsFrom, dueBy(quiet, delay))) {
             report(
                     Kind.LATE_RESOLUTION,
                     "%s was due by %s in %s",

@@ -56,6 +56,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_LAG |  138 | an extra page mutes a resolution
                     CRASHES_AND_LAG | 2001 | a series with one sample stalls
                     CRASHES_AND_LAG | 2008 | a member stops after it finds a held incident
+                    CRASHES_AND_LAG | 7144 | a former owner's version gives a start
                     PARTITION       |    2 | an incident lies wholly in a backlog
                     PARTITION       |   77 | both sides resolve an incident
                     PARTITION       |   83 | a group moves during a rewind
@@ -73,6 +74,8 @@ final class MemberScenarioTest {
                     PARTITION       | 7127 | a gap ends an alert that reads its own state
                     PARTITION       | 7161 | a resolved extra page has muted a resolution
                     PARTITION       | 7193 | one side gets no sample of a new series
+                    PARTITION       | 7366 | an extra page hides two incidents of an alert
+                    PARTITION       | 7380 | an extra page is inhibited when it is withdrawn
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections
