@@ -218,6 +218,7 @@ final class Judge {
                 .ifPresent(from -> {
                     Instant deadline = deadline(from, delay);
                     if (deadline.isBefore(end)
+                            && !wasPartOfOneSidesPage(incident, receiver)
                             && ofAlert.stream()
                                     .noneMatch(page ->
                                             page.opened().isBefore(deadline)
@@ -247,6 +248,19 @@ final class Judge {
         if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
+    }
+
+    /// Whether one side of a partition notified an incident as part of an earlier one, which the
+    /// other side resolved.
+    private boolean wasPartOfOneSidesPage(Incident incident, String receiver) {
+        return received.stream()
+                .filter(each ->
+                        each.receiver().equals(receiver) && isPartitioned(each.at(), Duration.ZERO))
+                .flatMap(each -> each.alerts().stream())
+                .anyMatch(alert ->
+                        alert.labels().equals(incident.labels())
+                                && alert.start().isBefore(incident.start())
+                                && alert.end().filter(incident.start()::isBefore).isPresent());
     }
 
     private boolean endedWithoutEvidence(Page page, Incident incident) {
@@ -337,6 +351,13 @@ final class Judge {
             if (each.start().isBefore(dueBy(quiet, delay)) && each.end().isAfter(quiet)) {
                 quiet = Collections.min(List.of(each.end(), end));
             }
+        }
+        // An alert that fired for lack of samples is held like any other.
+        Instant statedEnd = page.asStated().end();
+        if (statedEnd.isBefore(end)
+                && statedEnd.isAfter(quiet)
+                && lackedSamples(statedEnd, statedEnd)) {
+            quiet = statedEnd;
         }
         // An extra page ends with its rewind, which may come sooner.
         Instant endsFrom = quiet.equals(withdrawnBy) ? page.opened() : quiet;
