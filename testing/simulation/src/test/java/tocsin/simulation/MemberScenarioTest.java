@@ -76,6 +76,9 @@ final class MemberScenarioTest {
                     PARTITION       | 7193 | one side gets no sample of a new series
                     PARTITION       | 7366 | an extra page hides two incidents of an alert
                     PARTITION       | 7380 | an extra page is inhibited when it is withdrawn
+                    PARTITION       | 7407 | one side pages for two incidents as one
+                    PARTITION       | 7419 | an extra page is held after the heal
+                    PARTITION       | 7549 | a rewind moves back the end of an extended hold
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections

@@ -302,10 +302,12 @@ final class Sender {
     }
 
     /// If an incident ended while no member could evaluate it, its senders may have been shut out
-    /// too, so the tolerance runs from the return. Nothing renews a hold that has begun.
+    /// too, so the tolerance runs from the return. Nothing renews a hold that has begun, and an
+    /// earlier end that a rewind finds has its own tolerance.
     private Optional<Instant> toleranceFrom(Instant end, Optional<Held> before) {
         return before.isPresent()
-                ? before.map(held -> held.until().minus(situation.tolerance()))
+                ? before.filter(held -> !end.isBefore(held.end()))
+                        .map(held -> held.until().minus(situation.tolerance()))
                         .filter(before.get().end()::isBefore)
                 : Stream.of(
                                 situation.caughtUpAt(),

@@ -163,6 +163,7 @@ class SenderTest {
                     30 |  90 | true  | 80 |  90
                     30 |  90 | true  |    |  90
                     70 | 130 | false |    |
+                    70 | 155 | false |    |
                     30 | 120 | false |    | 120
                        |     | false | 60 | 120
                        |     | true  | 95 |  90
