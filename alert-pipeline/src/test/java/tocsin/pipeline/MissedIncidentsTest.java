@@ -817,8 +817,14 @@ final class MissedIncidentsTest {
 
     /// The lag outlasts the tolerance. Its backlog shows when the incident really ended.
     @ParameterizedTest
-    @CsvSource({"15, ''", "25, ''", "400, 'Disk 0, Disk 0-400'"})
-    void anIncidentThatOutlastedItsHoldGoesToTheRoutesThatWereLeftOut(int end, String pages) {
+    @CsvSource({
+        "15, 1, ''",
+        "25, 1, ''",
+        "400, 1, 'Disk 0, Disk 0-400'",
+        "400, 2, 'Disk 0, Disk 0-400'"
+    })
+    void anIncidentThatOutlastedItsHoldGoesToTheRoutesThatWereLeftOut(
+            int end, int incidents, String pages) {
         route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
         Member a = start("a");
         Member b = start("b");
@@ -832,7 +838,8 @@ final class MissedIncidentsTest {
         advanceTo(1_200);
 
         for (int rewind = 0; rewind < 2; rewind++) {
-            b.pipeline.rewound(List.of(ended("Disk", 0, end)));
+            b.pipeline.rewound(
+                    List.of(ended("Disk", 0, end), ended("Disk", 600, 605)).subList(0, incidents));
             world.advance(400);
             send(b, ended("Disk", 0, 15));
         }

@@ -51,8 +51,8 @@ final class HiddenIncidents {
     private final Set<Fingerprint> unnotified = new LinkedHashSet<>();
     private final Set<Fingerprint> foundLate = new LinkedHashSet<>();
 
-    /// The last incidents that rewinds have found for alerts with a hold.
-    private final Map<Fingerprint, Alert> lastIncidents = new LinkedHashMap<>();
+    /// The incidents of which rewinds have found that only a part was sent.
+    private final Map<Fingerprint, Alert> longer = new LinkedHashMap<>();
 
     /// @param past judges by the known occurrences of alerts, and the given ones
     HiddenIncidents(
@@ -99,8 +99,8 @@ final class HiddenIncidents {
     /// @param ended its occurrences that have been resolved, if it is a source
     void rewound(List<Alert> incidents, List<Lifetime> ended) {
         Alert last = incidents.getLast();
-        if (last.isResolved(last.updatedAt()) && parts.holds().knows(last.labels())) {
-            mayHaveGoneOn(last);
+        if (!parts.holds().leftOut(last.labels()).isEmpty()) {
+            incidents.forEach(incident -> lengthened(incident).ifPresent(this::judgeWholeSoon));
         }
         if (parts.holds().isSource(last.labels())) {
             Optional<Lifetime> source = firingSource(last);
@@ -120,6 +120,37 @@ final class HiddenIncidents {
         return occurrences.stream()
                 .flatMap(each -> parts.holds().withoutGaps(each).stream())
                 .toList();
+    }
+
+    /// The stored alert with the times of an ended incident, if it was resolved as a part of that.
+    private Optional<Alert> lengthened(Alert incident) {
+        Instant now = parts.loop().now();
+        return Optional.ofNullable(parts.alerts().get(incident.fingerprint()))
+                .filter(stored ->
+                        stored.isResolved(now)
+                                && incident.isResolved(incident.updatedAt())
+                                && incident.startsAt().isBefore(stored.endsAt())
+                                && stored.startsAt().isBefore(incident.endsAt())
+                                && lengthOf(stored)
+                                                .plus(TIMING.step())
+                                                .compareTo(lengthOf(incident))
+                                        < 0)
+                .map(stored -> withTimes(stored, Lifetime.of(incident)));
+    }
+
+    private static Duration lengthOf(Alert ended) {
+        return Duration.between(ended.startsAt(), ended.endsAt());
+    }
+
+    private Alert withTimes(Alert stored, Lifetime times) {
+        return new Alert(
+                stored.labels(),
+                stored.annotations(),
+                times.start(),
+                times.end(),
+                Instants.later(parts.loop().now(), times.end()),
+                stored.generatorUrl(),
+                false);
     }
 
     /// How long the stored version of an alert has been inhibiting others, if it is open.
@@ -158,17 +189,14 @@ final class HiddenIncidents {
         foundLate.add(alert);
     }
 
-    private void mayHaveGoneOn(Alert incident) {
+    private void judgeWholeSoon(Alert incident) {
         searchSoon();
-        lastIncidents.put(incident.fingerprint(), incident);
+        longer.put(incident.fingerprint(), incident);
     }
 
     /// Other corrections follow within a moment, also from other members.
     private void searchSoon() {
-        if (believed.isEmpty()
-                && unnotified.isEmpty()
-                && foundLate.isEmpty()
-                && lastIncidents.isEmpty()) {
+        if (believed.isEmpty() && unnotified.isEmpty() && foundLate.isEmpty() && longer.isEmpty()) {
             parts.loop().after(TIMING.sourceWait(), this::search);
         }
     }
@@ -187,8 +215,8 @@ final class HiddenIncidents {
         believed.clear();
         unnotified.clear();
         foundLate.clear();
-        List<Alert> last = List.copyOf(lastIncidents.values());
-        lastIncidents.clear();
+        List<Alert> whole = List.copyOf(longer.values());
+        longer.clear();
         Instant now = parts.loop().now();
         Set<Fingerprint> reopened =
                 reopen(
@@ -197,11 +225,11 @@ final class HiddenIncidents {
                                         each.isResolved(now) && doubted.test(each.endingAt(now)))
                                 .toList(),
                         truth);
-        for (Alert incident : last) {
+        for (Alert incident : whole) {
             if (reopened.contains(incident.fingerprint())) {
-                mayHaveGoneOn(incident);
+                judgeWholeSoon(incident);
             } else {
-                judgeLonger(incident, truth);
+                judgeWhole(incident, truth);
             }
         }
         late.stream().filter(this::isQueued).forEach(this::foundLate);
@@ -230,15 +258,7 @@ final class HiddenIncidents {
             if (last != null
                     && earlier.end().isAfter(time)
                     && !earlier.end().isAfter(last.startsAt())) {
-                replaced.add(
-                        new Alert(
-                                last.labels(),
-                                last.annotations(),
-                                earlier.start(),
-                                earlier.end(),
-                                parts.loop().now(),
-                                last.generatorUrl(),
-                                false));
+                replaced.add(withTimes(last, earlier));
             }
         });
         return replaced;
@@ -305,20 +325,11 @@ final class HiddenIncidents {
         return routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
     }
 
-    /// An incident whose hold ran out may have gone on, and the routes that it left out get it
+    /// An incident whose hold ran out may have been longer, and the routes that it left out get it
     /// then.
-    private void judgeLonger(Alert incident, PastMuting truth) {
-        Alert stored = parts.alerts().get(incident.fingerprint());
+    private void judgeWhole(Alert incident, PastMuting truth) {
         List<String> leftOut = parts.holds().leftOut(incident.labels());
-        if (stored == null
-                || leftOut.isEmpty()
-                || !incident.startsAt().isBefore(stored.endsAt())
-                || !stored.endsAt().plus(TIMING.step()).isBefore(incident.endsAt())) {
-            return;
-        }
-        Alert whole =
-                stored.endingAt(incident.endsAt())
-                        .heardAt(Instants.later(parts.loop().now(), incident.endsAt()));
+        Alert whole = withTimes(incident, Lifetime.of(incident));
         List<Route> routes = routes(whole);
         Map<String, Skip> skips =
                 skips(whole, routes, truth, route -> !leftOut.contains(route.id()));

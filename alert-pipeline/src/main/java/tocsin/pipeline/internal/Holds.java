@@ -174,11 +174,6 @@ public final class Holds {
                         !stored.startsAt().isAfter(end) && !stored.isResolved(clock.instant()));
     }
 
-    /// Whether an alert is held, or was a short time ago.
-    boolean knows(Labels alert) {
-        return of(alert).isPresent();
-    }
-
     public boolean isHeld(Alert stored) {
         return endOf(stored).isPresent();
     }
