@@ -366,15 +366,26 @@ class LateDataTest {
     }
 
     @Test
+    void otherwiseAGapHoldsOnlyWhileAWindowHasIt() {
+        cluster.scrape(LOAD, _ -> 1, outage(120, 300));
+        passUntil(15);
+        load("{alert: Silent, expr: 'absent_over_time(load[1m])'}");
+        passUntil(400);
+        assertThat(cluster.pager.pages())
+                .extracting(page -> time(page.resolved))
+                .containsExactly("360");
+    }
+
+    @Test
     void anOldGapDoesNotHoldAnAlertBecauseAnotherIsHeld() {
         cluster.scrape(LOAD, _ -> 1, stall(120, NEVER));
         cluster.scrape(LOAD.with("host", "b"), high(0, 300), outage(180, 195));
-        load("{alert: High, expr: 'last_over_time(load[30s]) == 1'}");
+        load("{alert: High, expr: 'last_over_time(load[30s]) == 1', keep_firing_for: 30s}");
         passUntil(400);
         assertThat(cluster.pager.pages())
                 .filteredOn(page -> page.labels.get("host").equals("b"))
                 .extracting(page -> time(page.resolved))
-                .containsExactly("300");
+                .containsExactly("330");
     }
 
     @Test

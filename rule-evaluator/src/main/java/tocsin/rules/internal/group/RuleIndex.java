@@ -38,7 +38,12 @@ public final class RuleIndex {
     /// A selector on which a rule's result depends.
     ///
     /// @param delay how long its samples can take to affect the rule, in milliseconds
-    public record Source(PushedExpression expression, PushedExpression.Read read, long delay) {}
+    /// @param readsResults whether rules write its series
+    public record Source(
+            PushedExpression expression,
+            PushedExpression.Read read,
+            long delay,
+            boolean readsResults) {}
 
     public RuleIndex(Collection<RuleGroup> groups) {
         for (RuleGroup group : groups) {
@@ -124,13 +129,15 @@ public final class RuleIndex {
         long delay = downstream + entry.group().interval().toMillis();
         for (PushedExpression.Read read : entry.expression().reads()) {
             if (!read.matchers().isEmpty()) {
+                List<Entry> recorders = recorders(read);
+                boolean readsAlerts = metricOf(read).orElse("").startsWith(SeriesName.ALERTS);
                 into.add(
                         new Source(
                                 entry.expression(),
                                 withoutOtherTeams(read, reader, entry.rule()),
-                                delay));
-                recorders(read)
-                        .forEach(recorder -> addSources(reader, recorder, delay, seen, into));
+                                delay,
+                                readsAlerts || !recorders.isEmpty()));
+                recorders.forEach(recorder -> addSources(reader, recorder, delay, seen, into));
             }
         }
     }

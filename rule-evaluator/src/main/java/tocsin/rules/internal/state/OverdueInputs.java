@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/// Which of the alerts that have left a rule's result depend on series that have lacked samples
-/// since, or whose backlog is just arriving. A gap counts until it is filled, because a rule can
-/// remember its effect: through `for`, `keep_firing_for` or its own results.
+/// Which of the alerts that have left a rule's result depend on series that lack samples, or whose
+/// backlog is just arriving. A gap counts while a window has it. If the rule can remember the gap,
+/// through `keep_firing_for` or the results of rules, it counts until it is filled.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -50,6 +51,10 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         var ignored = new HashSet<>(rule.labels().keySet());
         ignored.add(Labels.ALERT_NAME);
         long since = absent.values().stream().reduce(at, Math::min);
+        boolean remembers =
+                rule.keepFiringFor().isPositive()
+                        || sources.stream().anyMatch(RuleIndex.Source::readsResults);
+        LongUnaryOperator judgedFrom = left -> remembers ? left : at;
         var alerts = new HashSet<Labels>();
         ToLongFunction<InputSeries> completeFrom =
                 input -> isArriving.test(input.labels()) ? Long.MAX_VALUE : input.completeFrom();
@@ -60,7 +65,8 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                     source.expression().inputs(source.read(), since - source.delay(), at);
             List<InputSeries> overdue =
                     inputs.stream()
-                            .filter(input -> completeFrom.applyAsLong(input) > since)
+                            .filter(input ->
+                                    completeFrom.applyAsLong(input) > judgedFrom.applyAsLong(since))
                             .toList();
             var index = new Index(inputs, completeFrom);
             List<Labels> waiting =
@@ -68,7 +74,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                             .filter(alert ->
                                     !overdue.isEmpty()
                                             && index.completeFrom(alert.getKey().without(ignored))
-                                                    > alert.getValue())
+                                                    > judgedFrom.applyAsLong(alert.getValue()))
                             .map(Map.Entry::getKey)
                             .toList();
             if (!waiting.isEmpty()) {
