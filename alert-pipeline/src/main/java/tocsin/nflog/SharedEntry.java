@@ -8,6 +8,7 @@ import tocsin.replica.Versioned;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -117,7 +118,8 @@ public record SharedEntry(
 
     /// Combines concurrent versions. If one sent an alert as firing and another resolved it, the
     /// later one wins. Within the clock skew their order is unknown, so the alert is in doubt: it
-    /// is sent again if it fires, and resolved again if it does not.
+    /// is sent again if it fires, and resolved again if it does not. So is one that a later version
+    /// lacks, because that side may have resolved it in a notification in between.
     public LogEntry together() {
         if (beside.isEmpty()) {
             return latest;
@@ -127,6 +129,11 @@ public record SharedEntry(
         beside.forEach(version -> versions.add(version.value()));
         Duration skew = Replication.CLOCKS_APART;
         Set<Fingerprint> firing = unresolved(versions, LogEntry::notified, skew.negated());
+        Instant recently =
+                Collections.max(versions, Comparator.comparing(LogEntry::at)).at().minus(skew);
+        firing.removeIf(id ->
+                versions.stream()
+                        .noneMatch(each -> !each.at().isBefore(recently) && each.awaits(id)));
         Set<Fingerprint> needsResolution = unresolved(versions, LogEntry::awaited, skew);
         needsResolution.removeAll(firing);
         Set<Fingerprint> resolvedWhileMuted =

@@ -58,7 +58,7 @@ class SharedEntryTest {
         var left = next(common, version(10, Set.of(X), Set.of()), "a");
         var right = next(common, version(20, Set.of(Y), Set.of()), "b");
         var together = SCHEMA.merge(left, right);
-        assertThat(together.value().together().firing()).containsExactlyInAnyOrder(X, Y);
+        assertThat(together.value().together().awaited()).containsExactlyInAnyOrder(X, Y);
         var after = next(together, version(30, Set.of(), Set.of(X, Y)), "b");
         assertThat(after.value().beside()).isEmpty();
         assertThat(SCHEMA.merge(after, left)).isEqualTo(after);
@@ -78,6 +78,19 @@ class SharedEntryTest {
             assertThat(both.awaited()).containsExactly(X);
             assertThat(both.notified()).isEmpty();
         }
+    }
+
+    @Test
+    void soIsOneThatASideMayHaveResolvedBeforeItsLastNotification() {
+        var common = written(SharedEntry.first(version(1, Set.of(Y), Set.of())), "a");
+        var cutOff = next(common, version(10, Set.of(X, Y), Set.of()), "b");
+        var ended = next(common, version(20, Set.of(Y), Set.of(X)), "a");
+        var since = next(ended, version(30, Set.of(Y), Set.of()), "a");
+
+        LogEntry both = SCHEMA.merge(cutOff, since).value().together();
+
+        assertThat(both.notified()).containsExactly(Y);
+        assertThat(both.awaited()).containsExactlyInAnyOrder(X, Y);
     }
 
     @Test

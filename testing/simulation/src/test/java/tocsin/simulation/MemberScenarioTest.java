@@ -80,6 +80,7 @@ final class MemberScenarioTest {
                     PARTITION       | 7419 | an extra page is held after the heal
                     PARTITION       | 7549 | a rewind moves back the end of an extended hold
                     PARTITION       | 7625 | holds keep both parts of an incident from a route
+                    PARTITION       | 7678 | the log has forgotten that one side resolved
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections
