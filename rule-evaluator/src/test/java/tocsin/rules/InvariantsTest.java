@@ -360,10 +360,12 @@ class InvariantsTest {
         }
 
         private boolean endedUnwarned(Page page) {
-            return workload.lacksWithoutEvidence(
-                    page.labels,
-                    page.end,
-                    withheld.tailMap(page.resolved).values().stream().flatMap(List::stream));
+            return page.end.isBefore(Instant.MAX)
+                    && workload.lacksWithoutEvidence(
+                            page.labels,
+                            page.end,
+                            withheld.tailMap(page.resolved).values().stream()
+                                    .flatMap(List::stream));
         }
 
         void assertEveryIncidentIsPaged() {
