@@ -48,7 +48,9 @@ public final class RuleGroup {
         this.queryOffset = spec.queryOffset().orElse(settings.queryOffset());
         this.storage = storage;
         this.shadow = shadow;
-        rules.forEach(rule -> rule.state().withheld(shadow));
+        if (shadow) {
+            rules.forEach(rule -> rule.state().withhold());
+        }
     }
 
     /// A hash of parts of a definition, which is the same on all members.

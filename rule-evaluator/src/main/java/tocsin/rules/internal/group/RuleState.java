@@ -1,5 +1,6 @@
 package tocsin.rules.internal.group;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleGroupMark;
@@ -32,7 +33,7 @@ public final class RuleState implements Cloneable {
     private int untilRestoration;
     private boolean moved;
     private Instant unconfirmedSince = Instant.MAX;
-    private boolean withheld;
+    private Instant withheldUntil = Instant.MIN;
     private Instant keptAlive = Instant.MIN;
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
@@ -46,7 +47,7 @@ public final class RuleState implements Cloneable {
     /// is handed on, unless it is named here.
     RuleState continuedFrom(RuleState before, boolean sameExpression) {
         RuleState next = before.copy();
-        next.withheld |= withheld;
+        next.withheldUntil = Instants.later(next.withheldUntil, withheldUntil);
         next.definedSince = definedSince;
         if (sameExpression) {
             next.definedSince(before.definedSince);
@@ -81,11 +82,21 @@ public final class RuleState implements Cloneable {
 
     /// Whether its alerts were last evaluated in shadow mode, where they only count as sent.
     public boolean wasWithheld() {
-        return withheld;
+        return withheldUntil.equals(Instant.MAX);
     }
 
-    public void withheld(boolean value) {
-        withheld = value;
+    /// Its first evaluation after shadow mode. Earlier messages may not have been sent.
+    public Instant withheldUntil() {
+        return withheldUntil;
+    }
+
+    void withhold() {
+        withheldUntil = Instant.MAX;
+    }
+
+    /// Records an evaluation whose alerts are sent.
+    public void liveAt(Instant time) {
+        withheldUntil = Instants.earlier(withheldUntil, time);
     }
 
     /// Returns true once in each period, when its firing alerts are to be kept from expiring.

@@ -207,7 +207,7 @@ public final class AlertingRules {
         }
         if (!quiet) {
             rule.state().unconfirmedSince(Instant.MAX);
-            rule.state().withheld(group.isShadow());
+            rule.state().liveAt(group.isShadow() ? Instant.MAX : tick.slot());
         }
         return new Outcome(samples, batch, fires, overtaken);
     }

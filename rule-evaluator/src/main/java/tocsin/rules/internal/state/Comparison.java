@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -71,13 +72,14 @@ final class Comparison {
     /// @param results the annotations that the alert had in earlier incidents, by their start
     RuleAlert compareRewound(RuleAlert alert, Instant from, Map<Instant, AlertResult> results) {
         announce(alert, from);
+        Instant sentFrom = Instants.later(from, rule.state().withheldUntil());
         return compare(
                 alert,
                 results,
                 entry ->
                         entry.wasResolved()
                                 && !entry.fromBacklog()
-                                && entry.updatedAt().isAfter(from));
+                                && entry.updatedAt().isAfter(sentFrom));
     }
 
     /// Announces when an alert that was sent has really fired. A page that was resolved before the

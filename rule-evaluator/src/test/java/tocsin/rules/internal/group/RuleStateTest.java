@@ -27,7 +27,7 @@ class RuleStateTest {
         before.wrote(SERIES);
         before.succeeded(NOW, MINUTE, 1);
         before.fired(NOW);
-        before.withheld(true);
+        before.withhold();
         before.awaitRestoration(NOW);
         before.history().add(EvaluationHistory.Evaluation.skipped(NOW, NOW, "paused"));
         assertThat(reloaded()).usingRecursiveComparison().isEqualTo(before);
