@@ -746,6 +746,23 @@ final class MissedIncidentsTest {
         assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
     }
 
+    /// Both alerts fired for too long on old values.
+    @ParameterizedTest
+    @CsvSource({"90, ''", "130, 'Host 50, Host 50-150'"})
+    void butNotIfItHadReallyEndedBeforeThatSource(int realEnd, String pages) {
+        Member a = start("a");
+        Member b = start("b");
+        hideAnIncident(a, b);
+        send(a, ended("Site", 0, 200));
+        world.advance(60);
+
+        a.pipeline.rewound(List.of(ended("Site", 0, 100)));
+        b.pipeline.rewound(List.of(ended("Host", 50, realEnd)));
+        world.advance(60);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "205, 'Host 50, Host 50-150'",

@@ -113,7 +113,25 @@ final class HiddenIncidents {
                             incidents);
             withoutGaps(known).forEach(before::remove);
             doubt(List.copyOf(before));
+        } else if (parts.routing().get().canBeInhibited(last)) {
+            Alert stored = parts.alerts().get(last.fingerprint());
+            parts.holds()
+                    .correct(
+                            last.startsAt(),
+                            stored == null ? Instant.MIN : stored.endsAt(),
+                            incidents);
         }
+    }
+
+    /// An ended alert without the start and the end in which, by a rewind, it did not fire.
+    private Alert asItFired(Alert ended) {
+        List<Lifetime> fired = parts.holds().withoutGaps(Lifetime.of(ended));
+        return fired.isEmpty()
+                ? ended.endingAt(ended.startsAt())
+                : withTimes(
+                        ended,
+                        new Lifetime(
+                                ended.labels(), fired.getFirst().start(), fired.getLast().end()));
     }
 
     private List<Lifetime> withoutGaps(List<Lifetime> occurrences) {
@@ -268,7 +286,7 @@ final class HiddenIncidents {
         List<Route> routes = routes(incident);
         BacklogTable table = parts.table();
         if (belief.skips(incident, routes).size() == routes.size()
-                && truth.skips(incident, routes).size() < routes.size()
+                && truth.skips(asItFired(incident), routes).size() < routes.size()
                 && table.of(incident).isEmpty()
                 && table.hasRoom(incident)) {
             var _ =
@@ -352,7 +370,7 @@ final class HiddenIncidents {
     private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore, boolean reopened) {
         List<Route> routes = routes(alert);
         Map<String, Skip> skips =
-                skips(alert, routes, truth, route -> progress.hasResolved(alert, route));
+                skips(asItFired(alert), routes, truth, route -> progress.hasResolved(alert, route));
         if (skips.size() >= Math.min(skippedBefore, routes.size())) {
             return;
         }

@@ -27,7 +27,7 @@ public final class HoldSchema
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    /// @param gaps for the source of an inhibition, oldest first
+    /// @param gaps for the source or target of an inhibition, oldest first
     /// @param leftOut the IDs of the routes that had not got it when it was resolved
     public record Hold(
             Optional<Instant> end,

@@ -92,7 +92,7 @@ public final class Holds {
                 });
     }
 
-    /// Replaces the gaps of a source by those that a rewind has found.
+    /// Replaces the gaps of an inhibition's source or target by those that a rewind has found.
     ///
     /// @param start when it began, as far as the pipeline knows
     /// @param until how long it is known to have fired
