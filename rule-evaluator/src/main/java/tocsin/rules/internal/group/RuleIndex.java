@@ -38,12 +38,11 @@ public final class RuleIndex {
     /// A selector on which a rule's result depends.
     ///
     /// @param delay how long its samples can take to affect the rule, in milliseconds
-    /// @param readsResults whether rules write its series
-    public record Source(
-            PushedExpression expression,
-            PushedExpression.Read read,
-            long delay,
-            boolean readsResults) {}
+    public record Source(PushedExpression expression, PushedExpression.Read read, long delay) {
+        public boolean readsAlerts() {
+            return metricOf(read).orElse("").startsWith(SeriesName.ALERTS);
+        }
+    }
 
     public RuleIndex(Collection<RuleGroup> groups) {
         for (RuleGroup group : groups) {
@@ -129,15 +128,13 @@ public final class RuleIndex {
         long delay = downstream + entry.group().interval().toMillis();
         for (PushedExpression.Read read : entry.expression().reads()) {
             if (!read.matchers().isEmpty()) {
-                List<Entry> recorders = recorders(read);
-                boolean readsAlerts = metricOf(read).orElse("").startsWith(SeriesName.ALERTS);
                 into.add(
                         new Source(
                                 entry.expression(),
                                 withoutOtherTeams(read, reader, entry.rule()),
-                                delay,
-                                readsAlerts || !recorders.isEmpty()));
-                recorders.forEach(recorder -> addSources(reader, recorder, delay, seen, into));
+                                delay));
+                recorders(read)
+                        .forEach(recorder -> addSources(reader, recorder, delay, seen, into));
             }
         }
     }

@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 
 /// Which of the alerts that have left a rule's result depend on series that lack samples, or whose
 /// backlog is just arriving. A gap counts while a window has it. If the rule can remember the gap,
-/// through `keep_firing_for` or the results of rules, it counts until it is filled.
+/// through `keep_firing_for` or `ALERTS`, it counts until it is filled.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -53,7 +53,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         long since = absent.values().stream().reduce(at, Math::min);
         boolean remembers =
                 rule.keepFiringFor().isPositive()
-                        || sources.stream().anyMatch(RuleIndex.Source::readsResults);
+                        || sources.stream().anyMatch(RuleIndex.Source::readsAlerts);
         LongUnaryOperator judgedFrom = left -> remembers ? left : at;
         var alerts = new HashSet<Labels>();
         ToLongFunction<InputSeries> completeFrom =
