@@ -92,6 +92,16 @@ final class MemberScenarioTest {
         assertPasses(seed, faults);
     }
 
+    /// These seeds show a fault that is not fixed: when a team changes its groups, one of its rules
+    /// is rewound by an interval. No notification or result is wrong.
+    @ParameterizedTest
+    @CsvSource({"SPARSE, 8012", "JITTER, 8014"})
+    @Tag("soak")
+    void knownFailuresAreAsListed(Faults faults, long seed) {
+        assertThat(MemberScenario.run(seed, faults).kinds())
+                .containsExactly(Judge.Kind.NEEDLESS_REWIND);
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
