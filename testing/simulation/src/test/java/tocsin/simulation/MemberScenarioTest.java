@@ -46,6 +46,8 @@ final class MemberScenarioTest {
                     NONE            |    1 | a blip follows an incident
                     NONE            |    2 | an inhibiting alert is held
                     JITTER          |    8 | a group moves before its last results do
+                    JITTER          | 8014 | all members claim a group that has changed
+                    SPARSE          | 8012 | a changed group moves before its last results do
                     LAG             |    5 | an incident lies wholly in a backlog
                     LAG             |    6 | an incident from a backlog is held
                     LAG             |   14 | an alert is inhibited when its backlog arrives
@@ -90,16 +92,6 @@ final class MemberScenarioTest {
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
         assertPasses(seed, faults);
-    }
-
-    /// These seeds show a fault that is not fixed: when a team changes its groups, one of its rules
-    /// is rewound by an interval. No notification or result is wrong.
-    @ParameterizedTest
-    @CsvSource({"SPARSE, 8012", "JITTER, 8014"})
-    @Tag("soak")
-    void knownFailuresAreAsListed(Faults faults, long seed) {
-        assertThat(MemberScenario.run(seed, faults).kinds())
-                .containsExactly(Judge.Kind.NEEDLESS_REWIND);
     }
 
     @ParameterizedTest

@@ -248,7 +248,10 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
-        Instant storedThrough = handedOver ? recovery.lastEvaluation() : Instant.MIN;
+        boolean ownerFailed = !handedOver && recovery.wasEvaluatedByLostMember();
+        // A changed group goes to whichever member loads it first, while its owner keeps sending.
+        boolean resultsFollow = handedOver || (knowsSeries && !ownerFailed);
+        Instant storedThrough = resultsFollow ? recovery.lastEvaluation() : Instant.MIN;
         group.rules().stream()
                 .filter(group::needsOwner)
                 .forEach(rule -> rule.state().storedThrough(storedThrough));
@@ -264,7 +267,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             catchingUp = true;
         }
         rewinder.acquired(group, handedOver);
-        if (!handedOver && recovery.wasEvaluatedByLostMember()) {
+        if (ownerFailed) {
             // Its last results may be on its disk only.
             group.alertingRules().forEach(rule -> rewinder.rewind(rule, recovery.lastEvaluation()));
         }
