@@ -144,12 +144,13 @@ public final class Backlog implements AlertStore.Listener {
 
     /// Takes the incidents that a rewind has found, oldest first for each alert.
     public void rewound(List<Alert> incidents) {
-        Map<Labels, List<Lifetime>> ended = endedSources.byLabels();
-        incidents.stream()
-                .collect(
-                        Collectors.groupingBy(
-                                Alert::labels, LinkedHashMap::new, Collectors.toList()))
-                .forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
+        Map<Labels, List<Alert>> byAlert =
+                incidents.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Alert::labels, LinkedHashMap::new, Collectors.toList()));
+        Map<Labels, List<Lifetime>> ended = endedSources.of(byAlert.keySet());
+        byAlert.forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
     }
 
     private Admitted admit(List<Alert> alerts, boolean missed) {

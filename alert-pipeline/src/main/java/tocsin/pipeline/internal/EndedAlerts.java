@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -49,8 +50,10 @@ final class EndedAlerts {
         ended.values().forEach(each);
     }
 
-    Map<Labels, List<Lifetime>> byLabels() {
-        return ended.values().stream().collect(Collectors.groupingBy(Lifetime::labels));
+    Map<Labels, List<Lifetime>> of(Set<Labels> alerts) {
+        return ended.values().stream()
+                .filter(each -> alerts.contains(each.labels()))
+                .collect(Collectors.groupingBy(Lifetime::labels));
     }
 
     int size() {

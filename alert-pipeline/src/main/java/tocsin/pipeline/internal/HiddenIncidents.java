@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Finds the incidents in the alert store that have had no notification, although the complete
 /// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
@@ -75,7 +74,10 @@ final class HiddenIncidents {
 
     /// Call it before a rule's alert is resolved or held.
     void ends(Alert ended) {
-        firingSource(ended)
+        seenLive(ended)
+                .filter(stored -> !stored.isResolved(parts.loop().now()))
+                .filter(stored -> parts.holds().isSource(stored.labels()))
+                .map(stored -> Lifetime.of(soFar(stored)))
                 .filter(source ->
                         ended.endsAt()
                                 .plus(TIMING.step())
@@ -102,24 +104,24 @@ final class HiddenIncidents {
         if (!parts.holds().leftOut(last.labels()).isEmpty()) {
             incidents.forEach(incident -> lengthened(incident).ifPresent(this::judgeWholeSoon));
         }
-        if (parts.holds().isSource(last.labels())) {
-            Optional<Lifetime> source = firingSource(last);
-            List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
-            var before = new LinkedHashSet<>(withoutGaps(known));
-            parts.holds()
-                    .correct(
-                            source.map(Lifetime::start).orElse(last.startsAt()),
-                            known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
-                            incidents);
+        boolean isSource = parts.holds().isSource(last.labels());
+        if (!isSource && !parts.routing().get().canBeInhibited(last)) {
+            return;
+        }
+        Instant now = parts.loop().now();
+        Optional<Alert> stored = seenLive(last);
+        var known = new ArrayList<>(ended);
+        stored.ifPresent(
+                alert -> known.add(Lifetime.of(alert.isResolved(now) ? alert : soFar(alert))));
+        var before = new LinkedHashSet<>(withoutGaps(known));
+        parts.holds()
+                .correct(
+                        stored.filter(alert -> !alert.isResolved(now)).orElse(last).startsAt(),
+                        known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
+                        incidents);
+        if (isSource) {
             withoutGaps(known).forEach(before::remove);
             doubt(List.copyOf(before));
-        } else if (parts.routing().get().canBeInhibited(last)) {
-            Alert stored = parts.alerts().get(last.fingerprint());
-            parts.holds()
-                    .correct(
-                            last.startsAt(),
-                            stored == null ? Instant.MIN : stored.endsAt(),
-                            incidents);
         }
     }
 
@@ -171,15 +173,10 @@ final class HiddenIncidents {
                 false);
     }
 
-    /// How long the stored version of an alert has been inhibiting others, if it is open.
-    private Optional<Lifetime> firingSource(Alert alert) {
-        Instant now = parts.loop().now();
+    /// The stored version of an alert, unless that is a missed incident.
+    private Optional<Alert> seenLive(Alert alert) {
         return Optional.ofNullable(parts.alerts().get(alert.fingerprint()))
-                .filter(stored ->
-                        !stored.isResolved(now)
-                                && !parts.table().isMissed(stored)
-                                && parts.holds().isSource(stored.labels()))
-                .map(stored -> Lifetime.of(soFar(stored)));
+                .filter(stored -> !parts.table().isMissed(stored));
     }
 
     /// Ends an open alert now, or where its hold began. A peer's clock may be ahead.
