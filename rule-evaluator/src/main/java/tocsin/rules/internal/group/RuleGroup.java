@@ -87,9 +87,11 @@ public final class RuleGroup {
         return interval;
     }
 
-    /// Rounds a duration up to a multiple of the interval.
-    public Duration wholeIntervals(Duration span) {
-        return interval().multipliedBy(Math.ceilDiv(span.toMillis(), interval().toMillis()));
+    /// How long an alert of a rule fires after it has left the result: `keep_firing_for`, rounded
+    /// up to a multiple of the interval.
+    public Duration keptFiringFor(RuleSpec rule) {
+        long millis = rule instanceof RuleSpec.Alerting spec ? spec.keepFiringFor().toMillis() : 0;
+        return interval.multipliedBy(Math.ceilDiv(millis, interval.toMillis()));
     }
 
     public Duration queryOffset() {

@@ -40,7 +40,7 @@ public final class RuleIndex {
     /// @param delay how long its samples can take to affect the rule, in milliseconds
     public record Source(PushedExpression expression, PushedExpression.Read read, long delay) {
         public boolean readsAlerts() {
-            return metricOf(read).orElse("").startsWith(SeriesName.ALERTS);
+            return new SeriesName(SeriesName.ALERTS, "").isReadBy(read.matchers());
         }
     }
 

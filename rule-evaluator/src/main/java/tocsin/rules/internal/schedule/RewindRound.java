@@ -1,7 +1,6 @@
 package tocsin.rules.internal.schedule;
 
 import tocsin.labels.Scope;
-import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.evaluation.GroupRewind;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.Rule;
@@ -147,10 +146,7 @@ final class RewindRound {
             metrics.truncated("reach");
         }
         // Timelines do not say since when an alert was kept firing, so that time is folded again.
-        Duration kept =
-                rule.spec() instanceof RuleSpec.Alerting spec
-                        ? scheduler.group().wholeIntervals(spec.keepFiringFor())
-                        : Duration.ZERO;
+        Duration kept = scheduler.group().keptFiringFor(rule.spec());
         return scheduler
                 .slots()
                 .atOrAfter(Collections.max(List.of(from.minus(kept), floor, horizon)));

@@ -207,7 +207,9 @@ public final class AlertingRules {
         }
         if (!quiet) {
             rule.state().unconfirmedSince(Instant.MAX);
-            rule.state().liveAt(group.isShadow() ? Instant.MAX : tick.slot());
+            if (!group.isShadow()) {
+                rule.state().liveAt(tick.slot());
+            }
         }
         return new Outcome(samples, batch, fires, overtaken);
     }

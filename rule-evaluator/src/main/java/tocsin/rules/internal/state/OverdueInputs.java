@@ -68,13 +68,15 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                             .filter(input ->
                                     completeFrom.applyAsLong(input) > judgedFrom.applyAsLong(since))
                             .toList();
+            if (overdue.isEmpty()) {
+                continue;
+            }
             var index = new Index(inputs, completeFrom);
             List<Labels> waiting =
                     absent.entrySet().stream()
                             .filter(alert ->
-                                    !overdue.isEmpty()
-                                            && index.completeFrom(alert.getKey().without(ignored))
-                                                    > judgedFrom.applyAsLong(alert.getValue()))
+                                    index.completeFrom(alert.getKey().without(ignored))
+                                            > judgedFrom.applyAsLong(alert.getValue()))
                             .map(Map.Entry::getKey)
                             .toList();
             if (!waiting.isEmpty()) {

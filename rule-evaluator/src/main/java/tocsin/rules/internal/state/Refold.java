@@ -112,7 +112,7 @@ public final class Refold {
     }
 
     private Instant keptSince(Instant end) {
-        return end.minus(group.wholeIntervals(spec.keepFiringFor()));
+        return end.minus(group.keptFiringFor(spec));
     }
 
     private AlertState during(

@@ -51,10 +51,7 @@ public final class StoredAlerts {
     /// The alerts that are open at their receivers, each with the sample time at which it left the
     /// rule's result, or will if it is missing at `slot`.
     public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
-        Duration keptFor =
-                rule.spec() instanceof RuleSpec.Alerting spec
-                        ? group.wholeIntervals(spec.keepFiringFor())
-                        : Duration.ZERO;
+        Duration keptFor = group.keptFiringFor(rule.spec());
         var open = new HashMap<Labels, Long>();
         for (Fingerprint id : ledger.open(rule.key())) {
             states.get(rule.key(), id)
