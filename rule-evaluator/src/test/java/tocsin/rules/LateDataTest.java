@@ -365,11 +365,17 @@ class LateDataTest {
         assertThat(Duration.between(page.end, page.resolved).toSeconds()).isEqualTo(300);
     }
 
-    @Test
-    void otherwiseAGapHoldsOnlyWhileAWindowHasIt() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{alert: Silent, expr: 'absent_over_time(load[1m])'}",
+                "{record: seen, expr: 'count_over_time(load[1m])'}, {alert: Silent, expr:"
+                        + " absent(seen)}"
+            })
+    void otherwiseAGapHoldsOnlyWhileAWindowHasIt(String rules) {
         cluster.scrape(LOAD, _ -> 1, outage(120, 300));
         passUntil(15);
-        load("{alert: Silent, expr: 'absent_over_time(load[1m])'}");
+        load(rules);
         passUntil(400);
         assertThat(cluster.pager.pages())
                 .extracting(page -> time(page.resolved))
@@ -974,6 +980,18 @@ class LateDataTest {
         assertThat(pages()).containsExactly("0-");
         passUntil(4100);
         assertThat(pages()).singleElement().asString().matches("0-(39|40)..");
+    }
+
+    @Test
+    void aHoldBeyondTheToleranceWaitsForTheSamplesOfPeersThatReturn() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, 1_022));
+        cluster.scrape(REQUESTS, _ -> 1, PUNCTUAL);
+        List.of("b", "c").forEach(name -> cluster.start(name).kill());
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
+        passUntil(1_000);
+        List.of("b", "c").forEach(cluster::start);
+        passUntil(1_100);
+        assertThat(pages()).containsExactly("0-");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// What Prometheus would record and send: the plain fold of rules over complete samples. It shares
@@ -84,43 +84,47 @@ public final class Oracle {
                 fold -> fold.states.forEach((labels, state) -> ended(labels, state, Instant.MAX)));
     }
 
-    /// How the series that rules wrote before `end` differ from the oracle's. A further stale
-    /// marker is no difference, because it changes no query's result.
-    public List<String> differences(Map<Labels, NavigableMap<Long, Double>> stored, Instant end) {
-        Set<String> wanted = lines(store.contents(), end);
-        Set<String> found = lines(stored, end);
+    /// A result that only one side has.
+    public record Difference(Instant at, String what) {}
+
+    /// How the series that rules wrote before `end` differ from the oracle's, oldest first. A
+    /// further stale marker is no difference, because it changes no query's result.
+    public List<Difference> differences(
+            Map<Labels, NavigableMap<Long, Double>> stored, Instant end) {
+        Map<Labels, NavigableMap<Long, Double>> wanted = store.contents();
         return Stream.concat(
-                        wanted.stream()
-                                .filter(line -> !found.contains(line))
-                                .map(line -> "missing " + line),
-                        found.stream()
-                                .filter(line -> !wanted.contains(line) && !line.endsWith("stale"))
-                                .map(line -> "wrong " + line))
+                        onlyIn(wanted, stored).map(sample -> difference("missing", sample)),
+                        onlyIn(stored, wanted)
+                                .filter(sample -> !StaleMarker.is(sample.value()))
+                                .map(sample -> difference("wrong", sample)))
+                .filter(difference -> difference.at().toEpochMilli() < end.toEpochMilli())
+                .sorted(Comparator.comparing(Difference::at).thenComparing(Difference::what))
                 .toList();
     }
 
-    /// The time of the oldest of the [#differences].
-    public Optional<Instant> firstDifference(
-            Map<Labels, NavigableMap<Long, Double>> stored, Instant end) {
-        return differences(stored, end).stream()
-                .map(line -> Instant.parse(line.split(" ", 3)[1]))
-                .min(Instant::compareTo);
-    }
-
-    private static Set<String> lines(Map<Labels, NavigableMap<Long, Double>> series, Instant end) {
-        var lines = new TreeSet<String>();
+    private static Stream<Sample> onlyIn(
+            Map<Labels, NavigableMap<Long, Double>> series,
+            Map<Labels, NavigableMap<Long, Double>> others) {
+        var found = new ArrayList<Sample>();
         series.forEach((labels, values) -> {
             if (labels.get(Labels.METRIC_NAME).matches(RESULTS)) {
-                String name = " " + labels + " ";
-                values.headMap(end.toEpochMilli())
-                        .forEach((at, value) ->
-                                lines.add(
-                                        Instant.ofEpochMilli(at)
-                                                + name
-                                                + (StaleMarker.is(value) ? "stale" : value)));
+                Map<Long, Double> other = others.getOrDefault(labels, new TreeMap<>());
+                values.forEach((at, value) -> {
+                    Double same = other.get(at);
+                    if (!value.equals(same) || StaleMarker.is(value) != StaleMarker.is(same)) {
+                        found.add(new Sample(labels, at, value));
+                    }
+                });
             }
         });
-        return lines;
+        return found.stream();
+    }
+
+    private static Difference difference(String kind, Sample sample) {
+        Object value = StaleMarker.is(sample.value()) ? "stale" : sample.value();
+        return new Difference(
+                Instant.ofEpochMilli(sample.timestampMillis()),
+                kind + " " + sample.labels() + " " + value);
     }
 
     private void ended(Labels labels, AlertState state, Instant at) {

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -164,15 +163,19 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
                                         Collectors.mapping(
                                                 Sample::timestampMillis, Collectors.toSet())));
         long windowStart = at.minus(shortestWindow(alert)).toEpochMilli();
-        var shown = new HashSet<Boolean>();
-        lacking.forEach((series, times) -> {
-            List<Long> known = knownTimes(series, times, at);
+        boolean lacks = false;
+        for (Map.Entry<Labels, Set<Long>> series : lacking.entrySet()) {
+            Set<Long> times = series.getValue();
+            List<Long> known = knownTimes(series.getKey(), times, at);
             long readFrom = known.isEmpty() ? 0 : Math.min(windowStart, known.getLast());
             if (Collections.max(times) > readFrom) {
-                shown.add(isMissed(known, times, at));
+                if (isMissed(known, times, at)) {
+                    return false;
+                }
+                lacks = true;
             }
-        });
-        return shown.equals(Set.of(false));
+        }
+        return lacks;
     }
 
     private String ruleOf(Labels alert) {

@@ -93,7 +93,8 @@ final class Reference {
     private Instant firstDifference(
             Collection<Map<Labels, NavigableMap<Long, Double>>> records, Instant end) {
         return records.stream()
-                .flatMap(stored -> oracle.firstDifference(stored, end).stream())
+                .flatMap(stored -> oracle.differences(stored, end).stream())
+                .map(Oracle.Difference::at)
                 .min(Comparator.naturalOrder())
                 .orElse(end);
     }
