@@ -250,8 +250,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
         boolean ownerFailed = !handedOver && recovery.wasEvaluatedByLostMember();
         // A changed group goes to whichever member loads it first, while its owner keeps sending.
-        boolean resultsFollow = handedOver || (knowsSeries && !ownerFailed);
-        Instant storedThrough = resultsFollow ? recovery.lastEvaluation() : Instant.MIN;
+        Instant followedThrough = knowsSeries && !ownerFailed ? restoredTo : Instant.MIN;
+        Instant storedThrough = handedOver ? recovery.lastEvaluation() : followedThrough;
         group.rules().stream()
                 .filter(group::needsOwner)
                 .forEach(rule -> rule.state().storedThrough(storedThrough));
