@@ -1,6 +1,7 @@
 package tocsin.rules.internal.state;
 
 import static tocsin.duration.internal.Instants.earlier;
+import static tocsin.duration.internal.Instants.later;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
@@ -81,7 +82,7 @@ public final class AlertBatch {
             case NOTHING -> {}
         }
         if (entry.status() instanceof LedgerEntry.Held hold) {
-            held.add(alert.endingAt(earlier(hold.end(), updatedAt)));
+            held.add(alert.endingAt(later(start, earlier(hold.end(), updatedAt))));
         }
     }
 

@@ -145,7 +145,7 @@ final class Sender {
                     fold.ended().stream()
                             .filter(incident ->
                                     input == Input.OVERDUE
-                                            && isUnknown(incident)
+                                            && isLatest(incident)
                                             && hold(incident.end(), Optional.empty()).isPresent())
                             .findFirst();
             sendMissed(Kind.MISSED, unsure.map(Span::start).orElse(Instant.MAX));
@@ -211,8 +211,13 @@ final class Sender {
         Instant end = fold.ended().getLast().end();
         add(
                 Kind.FOUND_LATE,
-                afterClosed(first.start()),
+                first.start(),
                 fires ? new Open() : hold(end, Optional.empty()).orElseThrow());
+    }
+
+    /// Whether an incident began after all that have been resolved. Only then can it be open.
+    private boolean isLatest(Span incident) {
+        return afterClosed(incident.start()).equals(incident.start());
     }
 
     /// An incident whose resolution was sent stays closed, so the rest of it is a new one.

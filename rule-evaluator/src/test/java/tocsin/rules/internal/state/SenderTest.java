@@ -107,6 +107,30 @@ class SenderTest {
         return at100(occasion, true, Optional.of(new Span(at(35), at(95))), Instant.MAX);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "true, MISSED 50 Closed;FOUND_LATE 90 Open",
+        "false, RESOLVED 60 Closed;MISSED 50 Closed"
+    })
+    void anIncidentBeforeOneThatIsResolvedIsNotHeld(boolean fires, String messages) {
+        var resolved = LedgerEntry.of(at(60), new LedgerEntry.Closed(at(70), false), at(70));
+        var fold =
+                new Sender.Fold(
+                        Optional.<AlertState>of(
+                                        new AlertState.Firing(at(90), at(90), Optional.empty()))
+                                .filter(_ -> fires),
+                        List.of(new Span(at(50), at(60))));
+
+        assertThat(
+                        Sender.decide(
+                                fold,
+                                List.of(resolved),
+                                Sender.Input.OVERDUE,
+                                at100(Sender.Occasion.REWIND)))
+                .extracting(SenderTest::describe)
+                .containsExactly(messages.split(";"));
+    }
+
     /// A member opened the first entry just as it was cut off, so its peers never saw it.
     @ParameterizedTest
     @CsvSource(
