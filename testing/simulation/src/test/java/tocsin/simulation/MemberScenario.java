@@ -308,10 +308,10 @@ final class MemberScenario {
             var skew = Duration.ofMillis(random.nextLong(-2_000, 2_000));
             Instant step = within(70, 90);
             at(step, () -> member.loop().skew(skew));
-            // The settle time adapts with the next scrape.
+            // A larger age than batching explains raises the settle time after three scrapes.
             jitter.add(
                     new Reference.Jitter(
-                            step.minus(BATCHING), step.plusSeconds(15), BATCHING.minus(skew)));
+                            step.minus(BATCHING), step.plusSeconds(45), BATCHING.minus(skew)));
         }
     }
 

@@ -83,11 +83,15 @@ final class MemberScenarioTest {
                     PARTITION       | 7549 | a rewind moves back the end of an extended hold
                     PARTITION       | 7625 | holds keep both parts of an incident from a route
                     PARTITION       | 7678 | the log has forgotten that one side resolved
+                    PARTITION       | 9107 | an incident outlasts its hold and its inhibitor
+                    PARTITION       | 9215 | a member that is cut off passes a time first
+                    PARTITION       | 9324 | a rewind finds an incident before an extra page
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections
                     STARVATION      | 2009 | a member is paused before it logs a delivery
                     CLOCK_SKEW      |   26 | a step of a clock splits a scrape
+                    CLOCK_SKEW      | 9110 | a step of a clock exceeds the age of batches
                     """)
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
