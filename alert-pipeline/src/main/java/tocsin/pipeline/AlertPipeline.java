@@ -59,6 +59,8 @@ import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.Holds;
 import tocsin.pipeline.internal.MuteExemptions;
 import tocsin.pipeline.internal.MutedResolutions;
+import tocsin.pipeline.internal.OccurrenceSchema;
+import tocsin.pipeline.internal.UnnotifiedIncidents;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -205,7 +207,15 @@ public final class AlertPipeline {
         this.notifications.use(rules());
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
-        this.backlog = openBacklog(new MutedResolutions(entries), registry);
+        this.backlog =
+                openBacklog(
+                        new UnnotifiedIncidents(
+                                parts.replication()
+                                        .open(new OccurrenceSchema(settings.keepResolved()), loop),
+                                loop::now,
+                                settings.alerts().memory()),
+                        new MutedResolutions(entries),
+                        registry);
         notifications.revive(this::revive);
         holds.onResumed(this::flushAsNew);
         log.listen((_, entry) -> isolation.logged(entry));
@@ -290,7 +300,8 @@ public final class AlertPipeline {
                 registry);
     }
 
-    private Backlog openBacklog(MutedResolutions muted, PrometheusRegistry registry) {
+    private Backlog openBacklog(
+            UnnotifiedIncidents unnotified, MutedResolutions muted, PrometheusRegistry registry) {
         return new Backlog(
                 new Backlog.Parts(
                         loop,
@@ -298,6 +309,7 @@ public final class AlertPipeline {
                         missed,
                         holds,
                         exemptions,
+                        unnotified,
                         muted,
                         alerts,
                         (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),

@@ -18,6 +18,8 @@ import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
+import tocsin.pipeline.internal.OccurrenceSchema;
+import tocsin.pipeline.internal.Occurrences;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The merges of leases, group timers, recurring silences and missed incidents are commutative,
 /// associative and idempotent. Values come from small ranges, so that ties in every field are
@@ -119,13 +122,11 @@ final class MergeLawsTest {
                                 Optional.of(time()).filter(_ -> random.nextBoolean()),
                                 time(),
                                 time(),
-                                List.of(new HoldSchema.Gap(time(), time())),
-                                List.of(member()));
+                                List.of(new HoldSchema.Gap(time(), time())));
         HoldSchema.Hold hold = holds.get();
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
         var earlier =
-                new HoldSchema.Hold(
-                        Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of(), List.of());
+                new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of());
         for (int version : List.of(1, 2)) {
             var out =
                     new FieldWriter(version)
@@ -135,7 +136,32 @@ final class MergeLawsTest {
             assertThat(schema.decode((version == 2 ? out.flag(true) : out).bytes()))
                     .isEqualTo(earlier);
         }
+        FieldWriter third =
+                new FieldWriter(3).flag(false).instant(Instant.EPOCH).instant(Instant.EPOCH);
+        assertThat(schema.decode(third.number(0).number(1).text("a route").bytes()))
+                .isEqualTo(earlier);
         check(schema, holds);
+    }
+
+    @Test
+    void occurrences() {
+        var schema = new OccurrenceSchema(Duration.ZERO);
+        Supplier<Occurrences.Period> periods =
+                () -> new Occurrences.Period(time().plusSeconds(random.nextInt(9)), time());
+        Supplier<Occurrences> entries =
+                () ->
+                        new Occurrences(
+                                Stream.generate(periods)
+                                        .limit(random.nextInt(15))
+                                        .map(each ->
+                                                new Occurrences.Occurrence(
+                                                        each, Set.of(member(), "c")))
+                                        .toList(),
+                                new Occurrences.Rewound(time(), List.of(periods.get())),
+                                time());
+        Occurrences entry = entries.get();
+        assertThat(schema.decode(schema.encode(entry))).isEqualTo(entry);
+        check(schema, entries);
     }
 
     @Test

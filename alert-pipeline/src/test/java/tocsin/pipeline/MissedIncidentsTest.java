@@ -748,7 +748,7 @@ final class MissedIncidentsTest {
 
     /// Both alerts fired for too long on old values.
     @ParameterizedTest
-    @CsvSource({"90, ''", "130, 'Host 50, Host 50-150'"})
+    @CsvSource({"90, ''", "130, 'Host 50, Host 50-130'"})
     void butNotIfItHadReallyEndedBeforeThatSource(int realEnd, String pages) {
         Member a = start("a");
         Member b = start("b");
@@ -766,7 +766,7 @@ final class MissedIncidentsTest {
     @ParameterizedTest
     @CsvSource({
         "205, 'Host 50, Host 50-150'",
-        "260, 'Host 200, Host 200-260, Host 50, Host 50-150'"
+        "260, 'Host 50, Host 50-150, Host 200, Host 200-260'"
     })
     void soIsOneThatTheNextHasReplacedInTheStore(int endOfNext, String pages) {
         Member a = start("a");
@@ -782,6 +782,88 @@ final class MissedIncidentsTest {
         world.advance(90);
 
         assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
+    @Test
+    void aRestartDoesNotForgetWhichRoutesLackAnIncident() {
+        Member a = start("a");
+        hideAnIncident(a, a);
+        send(a, firing("Site", 0));
+        send(a, firing("Host", 200));
+        advanceTo(205);
+        send(a, ended("Host", 200, 205));
+        advanceTo(210);
+        a.kill();
+        Member restarted = start("a");
+        advanceTo(300);
+
+        send(restarted, ended("Site", 0, 40));
+        world.advance(90);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
+    /// A sender posts it, and resolves it or lets it expire.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExtraPageHidesNoAlertOfAnotherSender(boolean expires) {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        b.post(expires ? ended("Host", 50, 150) : firing("Host", 50));
+        advanceTo(150);
+        if (!expires) {
+            b.post(ended("Host", 50, 150));
+        }
+        advanceTo(200);
+
+        send(a, ended("Site", 0, 40));
+        world.advance(90);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
+    /// It was inhibited for as long as it was seen, and the alert has fired again since.
+    @ParameterizedTest
+    @CsvSource({"150, ''", "190, Host 200"})
+    void anOpenAlertIsNotifiedForAnIncidentThatOutlastedItsSource(int realEnd, String pages) {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        send(a, firing("Host", 50));
+        advanceTo(150);
+        send(a, ended("Host", 50, 150));
+        advanceTo(160);
+        send(a, ended("Site", 0, 160));
+        advanceTo(200);
+        send(a, firing("Site", 200));
+        send(a, firing("Host", 200));
+        advanceTo(300);
+
+        a.pipeline.rewound(List.of(ended("Host", 50, realEnd), firing("Host", 200)));
+        world.advance(30);
+
+        assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+    }
+
+    /// The second instance fires and ends between two flushes of its group.
+    @ParameterizedTest
+    @CsvSource({"160, 0", "400, 1"})
+    void anIncidentBetweenTwoFlushesIsNotifiedOnlyIfItWasLonger(int realEnd, int pages) {
+        Member a = start("a");
+        Labels second = labels("Disk").with("instance", "2");
+        a.post(world.firingForADay("Disk", "1"));
+        advanceTo(100);
+        send(a, firing("Disk", 100).labelled(second));
+        advanceTo(160);
+        send(a, ended("Disk", 100, 160).labelled(second));
+        advanceTo(500);
+
+        a.pipeline.rewound(List.of(ended("Disk", 100, realEnd).labelled(second)));
+        world.advance(400);
+
+        assertThat(received).filteredOn("Disk 100"::equals).hasSize(pages);
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class Backlog implements AlertStore.Listener {
     private final Parts parts;
     private final BacklogTable table;
     private final DeliveryProgress progress;
-    private final EndedAlerts endedSources = new EndedAlerts(20_000, Duration.ofDays(1));
+    private final EndedAlerts endedSources = new EndedAlerts();
     private final HiddenIncidents hidden;
     private final Gauge endedSourcesGauge;
 
@@ -65,6 +65,7 @@ public final class Backlog implements AlertStore.Listener {
             BacklogTable table,
             Holds holds,
             MuteExemptions exemptions,
+            UnnotifiedIncidents unnotified,
             MutedResolutions mutedResolutions,
             AlertStore alerts,
             Writer writer,
@@ -96,7 +97,7 @@ public final class Backlog implements AlertStore.Listener {
         this.parts = parts;
         this.table = parts.table();
         this.progress = new DeliveryProgress(parts.notifications(), parts.routing(), parts.loop());
-        this.hidden = new HiddenIncidents(parts, progress, this::pastWith);
+        this.hidden = new HiddenIncidents(parts, progress, this::readPast);
         this.endedSourcesGauge =
                 Gauge.builder()
                         .name("tocsin_missed_incidents_ended_sources")
@@ -139,7 +140,7 @@ public final class Backlog implements AlertStore.Listener {
 
     /// Has an alert that fires or is held judged by its past.
     public void foundLate(Alert alert) {
-        hidden.foundLate(alert.fingerprint());
+        hidden.judgeSoon(alert.fingerprint(), alert.startsAt());
     }
 
     /// Takes the incidents that a rewind has found, oldest first for each alert.
@@ -160,14 +161,11 @@ public final class Backlog implements AlertStore.Listener {
         for (Alert each : alerts) {
             if (each.isResolved(each.updatedAt())) {
                 hidden.ends(each);
-                if (!missed) {
-                    hidden.resolved(each);
-                }
             }
             Alert alert = missed ? ended(each) : each;
             boolean endsAtOnce = missed && couldOutlastInhibitor(alert);
             if (endsAtOnce) {
-                hidden.unnotified(alert.fingerprint());
+                hidden.judgeSoon(alert.fingerprint(), alert.startsAt());
             }
             Optional<BacklogEntry> known = table.of(alert);
             boolean taken =
@@ -176,6 +174,9 @@ public final class Backlog implements AlertStore.Listener {
                             : add(alert, missed && !endsAtOnce, write);
             if (!taken) {
                 passed.add(alert);
+                if (alert.isResolved(alert.updatedAt())) {
+                    hidden.resolved(alert);
+                }
             }
         }
         return new Admitted(
@@ -296,6 +297,11 @@ public final class Backlog implements AlertStore.Listener {
     public void arrived(@Nullable Alert before, Alert posted) {
         if (before != null) {
             remember(before); // an expiry is reported in no other way
+            // An alert of a rule can hide that of any sender.
+            if (posted.isResolved(posted.updatedAt())
+                    && parts.routing().get().canBeInhibited(posted)) {
+                hidden.resolved(posted);
+            }
         }
     }
 
@@ -315,7 +321,6 @@ public final class Backlog implements AlertStore.Listener {
     }
 
     private void remember(Alert alert) {
-        hidden.remember(alert);
         if (alert.isResolved(parts.loop().now()) && parts.holds().isSource(alert.labels())) {
             endedSources.observe(
                     table.missed(alert).map(BacklogEntry::alert).orElse(alert), parts.loop().now());
@@ -380,22 +385,19 @@ public final class Backlog implements AlertStore.Listener {
 
     private PastMuting past() {
         if (pastOfStep == null) {
-            pastOfStep = pastWith(List.of());
+            pastOfStep = readPast();
         }
         return pastOfStep;
     }
 
-    private PastMuting pastWith(List<Lifetime> further) {
+    private PastMuting readPast() {
         BacklogRouting routing = parts.routing().get();
         return new PastMuting(
                 routing.inhibitRules(),
                 routing.timeIntervals(),
                 parts.silences().all(),
                 parts.dispatcher(),
-                each -> {
-                    forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each));
-                    further.forEach(each);
-                });
+                each -> forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each)));
     }
 
     private void forEachLifetime(Consumer<Lifetime> each) {

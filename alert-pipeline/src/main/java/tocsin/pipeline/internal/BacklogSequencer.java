@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 ///   If no route would have notified it, it is stored as resolved and is done.
 /// - Otherwise it is stored as firing. When that is delivered, it is stored as resolved and is
 ///   done.
-/// - An incident from [HiddenIncidents] has been judged, and starts with that step.
+/// - An incident from [HiddenIncidents] that is the stored one starts with that step.
 /// - A waiting alert that still fires is stored when its turn comes. After `maxHold` it is stored
 ///   anyway, and the incidents before it are coalesced.
 ///
@@ -128,6 +128,7 @@ final class BacklogSequencer {
     private void judge(BacklogEntry waiting, PastMuting past) {
         List<Route> routes = parts.routing().get().routes(waiting.alert());
         Map<String, Skip> skips = new HashMap<>(past.skips(waiting.alert(), routes));
+        skips.putAll(waiting.skips());
         Optional<Alert> stored = stored(waiting);
         Optional<Alert> same =
                 stored.filter(alert -> BacklogEntry.isVersionOf(waiting.alert(), alert));
@@ -136,8 +137,11 @@ final class BacklogSequencer {
                         .filter(route -> same.isPresent() && progress.isOpen(same.get(), route))
                         .toList();
         open.forEach(route -> skips.remove(route.id()));
-        if (same.filter(BacklogSequencer::isResolvedBySender).isPresent()
-                || (!open.isEmpty() && open.size() + skips.size() == routes.size())) {
+        boolean hasEnded = same.filter(BacklogSequencer::isResolvedBySender).isPresent();
+        if (!hasEnded) {
+            parts.unnotified().add(waiting.alert(), skips.keySet());
+        }
+        if (hasEnded || (!open.isEmpty() && open.size() + skips.size() == routes.size())) {
             // It was notified as it began, so only its end can be missing. The entry stays firing,
             // so that it does not count as missed.
             store(waiting, waiting.alert());

@@ -3,7 +3,6 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Notifications;
 import tocsin.outbox.Letter;
@@ -27,11 +26,10 @@ record DeliveryProgress(
         return routing.get().keys(route, alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
     }
 
-    /// Whether the last notification of a route resolved this incident.
-    boolean hasResolved(Alert alert, Route route) {
-        return routing.get()
-                .keys(route, alert)
-                .anyMatch(key -> wasResolvedAfter(key, alert.fingerprint(), alert.endsAt()));
+    /// Whether an ended incident is open at an integration, or its last notification resolved it.
+    boolean hasGot(LogKey key, Alert ended) {
+        return isOpen(key, ended.fingerprint())
+                || wasResolvedAfter(key, ended.fingerprint(), ended.endsAt());
     }
 
     private boolean wasResolvedAfter(LogKey key, Fingerprint alert, Instant time) {
@@ -82,12 +80,7 @@ record DeliveryProgress(
     }
 
     private boolean isOpen(LogKey key, Fingerprint alert) {
-        return notifications
-                        .log()
-                        .last(key)
-                        .map(LogEntry::awaited)
-                        .filter(awaited -> awaited.contains(alert))
-                        .isPresent()
+        return notifications.log().last(key).filter(last -> last.awaits(alert)).isPresent()
                 || queued(key).filter(entry -> entry.firing().contains(alert)).isPresent();
     }
 

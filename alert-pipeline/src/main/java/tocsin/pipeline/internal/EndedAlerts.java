@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Remembers when the sources or the targets of inhibitions fired. The alert store has only the
-/// last occurrence of an alert, and forgets that too. At the limit, the oldest are forgotten.
+/// Remembers when the sources of inhibitions fired. The alert store has only the last occurrence of
+/// an alert, and forgets that too. At the limit, the oldest are forgotten.
 final class EndedAlerts {
-    private final int limit;
-    private final Duration retention;
+    private static final int LIMIT = 20_000;
+    private static final Duration RETENTION = Duration.ofDays(1);
 
     private final SequencedMap<BacklogEntry.Key, Lifetime> ended = new LinkedHashMap<>();
 
@@ -28,19 +28,14 @@ final class EndedAlerts {
         }
     }
 
-    EndedAlerts(int limit, Duration retention) {
-        this.limit = limit;
-        this.retention = retention;
-    }
-
     /// Remembers an alert if it has ended.
     void observe(Alert alert, Instant now) {
         if (!alert.isResolved(now)) {
             return;
         }
         ended.putLast(BacklogEntry.Key.of(alert), Lifetime.of(alert));
-        Instant oldest = now.minus(retention);
-        while (ended.size() > limit
+        Instant oldest = now.minus(RETENTION);
+        while (ended.size() > LIMIT
                 || (!ended.isEmpty() && ended.firstEntry().getValue().end().isBefore(oldest))) {
             ended.pollFirstEntry();
         }

@@ -9,6 +9,8 @@ import tocsin.notify.Muting.Cause;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
+import tocsin.pipeline.internal.Occurrences.Occurrence;
+import tocsin.pipeline.internal.Occurrences.Period;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -22,15 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds the incidents in the alert store that have had no notification, although the complete
-/// samples call for one. While a sender lagged, an alert inhibited them that had ended or never
-/// fired, they were held, or they were found too late for a flush. Those that have ended are
-/// notified as missed incidents, and the others through [MuteExemptions]. A resolution that such an
-/// alert has muted is sent too. Confined to the pipeline's loop.
+/// Finds the incidents that a route has not got, although the complete samples call for it. While a
+/// sender lagged, an alert inhibited them that had ended or never fired, they were held, or they
+/// were found too late for a flush. An alert that has ended is notified as a missed incident, and
+/// one that is open through [MuteExemptions]. A resolution that such an alert has muted is sent
+/// too. Confined to the pipeline's loop.
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
@@ -41,43 +44,23 @@ final class HiddenIncidents {
 
     private final Backlog.Parts parts;
     private final DeliveryProgress progress;
-    private final Function<List<Lifetime>, PastMuting> past;
+    private final Supplier<PastMuting> past;
 
-    /// How long sources were taken to fire. Each has one stored alert, and they are soon cleared.
-    private final List<Lifetime> believed = new ArrayList<>();
+    /// The times in which sources were taken to fire, and may not have. They are soon cleared.
+    private final List<Lifetime> doubts = new ArrayList<>();
 
-    private final EndedAlerts endedTargets = new EndedAlerts(5_000, Duration.ofHours(3));
-    private final Set<Fingerprint> unnotified = new LinkedHashSet<>();
-    private final Set<Fingerprint> foundLate = new LinkedHashSet<>();
+    /// The alerts that the next search judges in any case, each with the time from which it does.
+    private final Map<Fingerprint, Instant> toJudge = new LinkedHashMap<>();
 
-    /// The incidents of which rewinds have found that only a part was sent.
-    private final Map<Fingerprint, Alert> longer = new LinkedHashMap<>();
-
-    /// @param past judges by the known occurrences of alerts, and the given ones
-    HiddenIncidents(
-            Backlog.Parts parts,
-            DeliveryProgress progress,
-            Function<List<Lifetime>, PastMuting> past) {
+    HiddenIncidents(Backlog.Parts parts, DeliveryProgress progress, Supplier<PastMuting> past) {
         this.parts = parts;
         this.progress = progress;
         this.past = past;
     }
 
-    /// Keeps the times of an ended alert that may have been inhibited, since its next occurrence
-    /// replaces it in the store.
-    void remember(Alert alert) {
-        Instant now = parts.loop().now();
-        if (alert.isResolved(now) && parts.routing().get().canBeInhibited(alert)) {
-            endedTargets.observe(alert, now);
-        }
-    }
-
     /// Call it before a rule's alert is resolved or held.
     void ends(Alert ended) {
-        seenLive(ended)
-                .filter(stored -> !stored.isResolved(parts.loop().now()))
-                .filter(stored -> parts.holds().isSource(stored.labels()))
-                .map(stored -> Lifetime.of(soFar(stored)))
+        firingSource(ended)
                 .filter(source ->
                         ended.endsAt()
                                 .plus(TIMING.step())
@@ -85,15 +68,32 @@ final class HiddenIncidents {
                 .ifPresent(source -> doubt(parts.holds().withoutGaps(source)));
     }
 
-    /// Call it before a rule's alert is resolved. A hold may have kept it from some routes.
+    /// Call it before the alert store gets a resolution.
     void resolved(Alert ended) {
-        Alert stored = parts.alerts().get(ended.fingerprint());
-        if (stored != null && parts.holds().isHeld(stored)) {
-            List<String> routes = unaware(stored).stream().map(Route::id).toList();
-            if (!routes.isEmpty()) {
-                parts.holds().leaveOut(ended, routes);
-            }
+        if (storedOpen(ended)
+                .filter(open -> open.startsAt().isBefore(ended.endsAt()))
+                .isPresent()) {
+            recordUnnotified(ended);
         }
+    }
+
+    private void recordUnnotified(Alert ended) {
+        parts.unnotified()
+                .add(
+                        ended,
+                        routes(ended).stream()
+                                .filter(route -> lacks(ended, route))
+                                .map(Route::id)
+                                .collect(Collectors.toSet()));
+    }
+
+    private boolean lacks(Alert ended, Route route) {
+        List<LogKey> keys = parts.routing().get().keys(route, ended).toList();
+        return !keys.isEmpty()
+                && keys.stream()
+                        .noneMatch(key ->
+                                progress.hasGot(key, ended)
+                                        || parts.mutedResolutions().contains(key, ended));
     }
 
     /// Applies the incidents of one alert that a rewind has found, oldest first.
@@ -101,39 +101,21 @@ final class HiddenIncidents {
     /// @param ended its occurrences that have been resolved, if it is a source
     void rewound(List<Alert> incidents, List<Lifetime> ended) {
         Alert last = incidents.getLast();
-        if (!parts.holds().leftOut(last.labels()).isEmpty()) {
-            incidents.forEach(incident -> lengthened(incident).ifPresent(this::judgeWholeSoon));
-        }
-        boolean isSource = parts.holds().isSource(last.labels());
-        if (!isSource && !parts.routing().get().canBeInhibited(last)) {
-            return;
-        }
-        Instant now = parts.loop().now();
-        Optional<Alert> stored = seenLive(last);
-        var known = new ArrayList<>(ended);
-        stored.ifPresent(
-                alert -> known.add(Lifetime.of(alert.isResolved(now) ? alert : soFar(alert))));
-        var before = new LinkedHashSet<>(withoutGaps(known));
-        parts.holds()
-                .correct(
-                        stored.filter(alert -> !alert.isResolved(now)).orElse(last).startsAt(),
-                        known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
-                        incidents);
-        if (isSource) {
+        parts.unnotified()
+                .correct(incidents)
+                .ifPresent(from -> judgeSoon(last.fingerprint(), from));
+        if (parts.holds().isSource(last.labels())) {
+            Optional<Lifetime> source = firingSource(last);
+            List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
+            var before = new LinkedHashSet<>(withoutGaps(known));
+            parts.holds()
+                    .correct(
+                            source.map(Lifetime::start).orElse(last.startsAt()),
+                            known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
+                            incidents);
             withoutGaps(known).forEach(before::remove);
             doubt(List.copyOf(before));
         }
-    }
-
-    /// An ended alert without the start and the end in which, by a rewind, it did not fire.
-    private Alert asItFired(Alert ended) {
-        List<Lifetime> fired = parts.holds().withoutGaps(Lifetime.of(ended));
-        return fired.isEmpty()
-                ? ended.endingAt(ended.startsAt())
-                : withTimes(
-                        ended,
-                        new Lifetime(
-                                ended.labels(), fired.getFirst().start(), fired.getLast().end()));
     }
 
     private List<Lifetime> withoutGaps(List<Lifetime> occurrences) {
@@ -142,41 +124,18 @@ final class HiddenIncidents {
                 .toList();
     }
 
-    /// The stored alert with the times of an ended incident, if it was resolved as a part of that.
-    private Optional<Alert> lengthened(Alert incident) {
-        Instant now = parts.loop().now();
-        return Optional.ofNullable(parts.alerts().get(incident.fingerprint()))
-                .filter(stored ->
-                        stored.isResolved(now)
-                                && incident.isResolved(incident.updatedAt())
-                                && incident.startsAt().isBefore(stored.endsAt())
-                                && stored.startsAt().isBefore(incident.endsAt())
-                                && lengthOf(stored)
-                                                .plus(TIMING.step())
-                                                .compareTo(lengthOf(incident))
-                                        < 0)
-                .map(stored -> withTimes(stored, Lifetime.of(incident)));
-    }
-
-    private static Duration lengthOf(Alert ended) {
-        return Duration.between(ended.startsAt(), ended.endsAt());
-    }
-
-    private Alert withTimes(Alert stored, Lifetime times) {
-        return new Alert(
-                stored.labels(),
-                stored.annotations(),
-                times.start(),
-                times.end(),
-                Instants.later(parts.loop().now(), times.end()),
-                stored.generatorUrl(),
-                false);
-    }
-
-    /// The stored version of an alert, unless that is a missed incident.
-    private Optional<Alert> seenLive(Alert alert) {
+    /// The stored version of an alert, if it is open and no missed incident.
+    private Optional<Alert> storedOpen(Alert alert) {
         return Optional.ofNullable(parts.alerts().get(alert.fingerprint()))
-                .filter(stored -> !parts.table().isMissed(stored));
+                .filter(stored ->
+                        !stored.isResolved(parts.loop().now()) && !parts.table().isMissed(stored));
+    }
+
+    /// How long the stored version of an alert has been inhibiting others, if it is open.
+    private Optional<Lifetime> firingSource(Alert alert) {
+        return storedOpen(alert)
+                .filter(stored -> parts.holds().isSource(stored.labels()))
+                .map(stored -> Lifetime.of(soFar(stored)));
     }
 
     /// Ends an open alert now, or where its hold began. A peer's clock may be ahead.
@@ -188,124 +147,161 @@ final class HiddenIncidents {
     private void doubt(List<Lifetime> sources) {
         if (!sources.isEmpty()) {
             searchSoon();
-            believed.addAll(sources);
+            doubts.addAll(sources);
         }
     }
 
-    /// Notes an alert that is being resolved, and that some route has not got.
-    void unnotified(Fingerprint alert) {
+    /// Has an alert's incidents judged that last beyond a time.
+    void judgeSoon(Fingerprint alert, Instant from) {
         searchSoon();
-        unnotified.add(alert);
-    }
-
-    /// Notes an open alert that has fired at times when it was not stored as firing.
-    void foundLate(Fingerprint alert) {
-        searchSoon();
-        foundLate.add(alert);
-    }
-
-    private void judgeWholeSoon(Alert incident) {
-        searchSoon();
-        longer.put(incident.fingerprint(), incident);
+        toJudge.merge(alert, from, Instants::earlier);
     }
 
     /// Other corrections follow within a moment, also from other members.
     private void searchSoon() {
-        if (believed.isEmpty() && unnotified.isEmpty() && foundLate.isEmpty() && longer.isEmpty()) {
+        if (doubts.isEmpty() && toJudge.isEmpty()) {
             parts.loop().after(TIMING.sourceWait(), this::search);
         }
     }
 
     private void search() {
-        PastMuting truth = past.apply(List.of());
-        List<Lifetime> sources = List.copyOf(believed);
-        PastMuting belief = past.apply(sources);
-        Predicate<Alert> doubted = truth.inhibitedBy(sources);
-        Set<Fingerprint> certain = Set.copyOf(unnotified);
-        Set<Fingerprint> late = Set.copyOf(foundLate);
-        Instant since =
-                believed.stream().map(Lifetime::start).reduce(Instant.MAX, Instants::earlier);
+        PastMuting truth = past.get();
+        Predicate<Alert> doubted = truth.inhibitedBy(List.copyOf(doubts));
+        var marked = new LinkedHashMap<>(toJudge);
+        doubts.clear();
+        toJudge.clear();
         var stored = new ArrayList<Alert>();
         parts.alerts().forEach(each -> stored.add(each.alert()));
-        believed.clear();
-        unnotified.clear();
-        foundLate.clear();
-        List<Alert> whole = List.copyOf(longer.values());
-        longer.clear();
-        Instant now = parts.loop().now();
-        Set<Fingerprint> reopened =
-                reopen(
-                        stored.stream()
-                                .filter(each ->
-                                        each.isResolved(now) && doubted.test(each.endingAt(now)))
-                                .toList(),
-                        truth);
-        for (Alert incident : whole) {
-            if (reopened.contains(incident.fingerprint())) {
-                judgeWholeSoon(incident);
-            } else {
-                judgeWhole(incident, truth);
-            }
-        }
-        late.stream().filter(this::isQueued).forEach(this::foundLate);
-        for (Alert alert : stored) {
-            Fingerprint id = alert.fingerprint();
-            if (!alert.isResolved(now)) {
-                if (!isQueued(id) && (late.contains(id) || doubted.test(alert))) {
-                    judgeOpen(alert, truth);
-                }
-            } else if (certain.contains(id) || alert.endsAt().isAfter(since)) {
-                int before =
-                        certain.contains(id)
-                                ? Integer.MAX_VALUE
-                                : skipsBefore(alert, belief).size();
-                judgeEnded(alert, truth, before, reopened.contains(id));
-            }
-        }
-        replacedSince(since).forEach(incident -> judgeReplaced(incident, truth, belief));
-    }
 
-    /// The targets that ended after a time and have fired again, with the later one's annotations.
-    private List<Alert> replacedSince(Instant time) {
-        var replaced = new ArrayList<Alert>();
-        endedTargets.forEach(earlier -> {
-            Alert last = parts.alerts().get(earlier.labels().fingerprint());
-            if (last != null
-                    && earlier.end().isAfter(time)
-                    && !earlier.end().isAfter(last.startsAt())) {
-                replaced.add(withTimes(last, earlier));
+        Instant now = parts.loop().now();
+        List<Alert> ended =
+                stored.stream()
+                        .filter(each -> each.isResolved(now) && doubted.test(each.endingAt(now)))
+                        .toList();
+        // Nothing reports an expiry when it happens.
+        ended.stream()
+                .filter(each -> !each.isResolved(each.updatedAt()))
+                .forEach(this::recordUnnotified);
+        Set<Fingerprint> reopened = reopen(ended, truth);
+
+        // The store has another incident of an alert until its earlier ones are done.
+        marked.forEach((id, from) -> {
+            if (isQueued(id)) {
+                judgeSoon(id, from);
             }
         });
-        return replaced;
-    }
-
-    private void judgeReplaced(Alert incident, PastMuting truth, PastMuting belief) {
-        List<Route> routes = routes(incident);
-        BacklogTable table = parts.table();
-        if (belief.skips(incident, routes).size() == routes.size()
-                && truth.skips(asItFired(incident), routes).size() < routes.size()
-                && table.of(incident).isEmpty()
-                && table.hasRoom(incident)) {
-            var _ =
-                    table.put(
-                            BacklogEntry.waiting(
-                                    incident, incident.updatedAt(), parts.peers().self()));
+        for (Alert alert : stored) {
+            Fingerprint id = alert.fingerprint();
+            Instant from = marked.getOrDefault(id, Instant.MAX);
+            List<Occurrence> suspects =
+                    unnotified(
+                            alert,
+                            time ->
+                                    time.end().isAfter(from)
+                                            || doubted.test(withTimes(alert, time)));
+            if (suspects.isEmpty()) {
+                continue;
+            }
+            // A skip would mute a reopened resolution again.
+            if (isQueued(id) || reopened.contains(id)) {
+                judgeSoon(id, suspects.getFirst().time().start());
+            } else if (alert.isResolved(now)) {
+                queueFirst(alert, suspects, truth);
+            } else {
+                exempt(alert, suspects, truth);
+            }
         }
     }
 
-    /// The store has another incident of an alert until its earlier ones are done.
     private boolean isQueued(Fingerprint alert) {
         return !parts.table().pending(alert).isEmpty();
     }
 
-    private void judgeOpen(Alert alert, PastMuting truth) {
-        List<Route> unaware = unaware(alert);
-        Map<String, Skip> skips = truth.skips(soFar(alert), unaware);
-        List<String> due =
-                unaware.stream().map(Route::id).filter(id -> !skips.containsKey(id)).toList();
-        if (!due.isEmpty()) {
-            parts.exemptions().grant(alert, due);
+    /// The selected incidents of a stored alert that some route has not got, oldest first.
+    private List<Occurrence> unnotified(Alert stored, Predicate<Period> selected) {
+        var found = new ArrayList<>(parts.unnotified().of(stored.fingerprint()).unnotified());
+        found.removeIf(each -> !selected.test(each.time()));
+        if (!stored.isResolved(parts.loop().now())) {
+            var time = new Period(stored.startsAt(), soFar(stored).endsAt());
+            if (selected.test(time)) {
+                found.add(new Occurrence(time, Set.copyOf(unaware(stored))));
+            }
         }
+        return found;
+    }
+
+    /// The routes that would not have notified an incident, and those that already have.
+    private Map<String, Skip> skips(Alert stored, Occurrence incident, PastMuting truth) {
+        List<Route> routes = routes(stored);
+        var skips = new HashMap<>(truth.skips(withTimes(stored, incident.time()), routes));
+        routes.stream()
+                .filter(route -> !incident.unnotified().contains(route.id()))
+                .forEach(route -> skips.put(route.id(), NOTIFIED));
+        return skips;
+    }
+
+    /// The notification of an open alert stands for its earlier incidents too.
+    private void exempt(Alert open, List<Occurrence> incidents, PastMuting truth) {
+        List<Map<String, Skip>> skips =
+                incidents.stream().map(each -> skips(open, each, truth)).toList();
+        List<String> due =
+                unaware(open).stream()
+                        .filter(route -> skips.stream().anyMatch(each -> !each.containsKey(route)))
+                        .toList();
+        if (!due.isEmpty()) {
+            parts.exemptions().grant(open, due);
+        }
+    }
+
+    /// Queues the first incident that a route is to get, and leaves the others to the next search.
+    private void queueFirst(Alert stored, List<Occurrence> incidents, PastMuting truth) {
+        for (Occurrence each : incidents) {
+            Map<String, Skip> skips = skips(stored, each, truth);
+            if (skips.size() < routes(stored).size() && parts.table().hasRoom(stored)) {
+                var muted = new HashSet<>(each.unnotified());
+                muted.retainAll(skips.keySet());
+                parts.unnotified().add(withTimes(stored, each.time()), muted);
+                queue(stored, each.time(), skips);
+                judgeSoon(stored.fingerprint(), each.time().end());
+                return;
+            }
+        }
+    }
+
+    /// An incident replaces its own stored version at once, so a route that still awaits that
+    /// resolution is not skipped. If a later one is stored, it waits for its turn.
+    private void queue(Alert stored, Period time, Map<String, Skip> judged) {
+        Alert incident = withTimes(stored, time);
+        // An entry that is done stays so, and a millisecond more gives the incident another.
+        while (parts.table().of(incident).isPresent()) {
+            incident =
+                    withTimes(stored, new Period(incident.startsAt().minusMillis(1), time.end()));
+        }
+        boolean isStored = stored.startsAt().isBefore(time.end());
+        var skips = new HashMap<>(judged);
+        if (isStored) {
+            skips.keySet().retainAll(unaware(stored));
+        }
+        var _ =
+                parts.table()
+                        .put(
+                                new BacklogEntry(
+                                        incident,
+                                        isStored ? Phase.FIRING : Phase.WAITING,
+                                        incident.updatedAt(),
+                                        parts.peers().self(),
+                                        skips));
+    }
+
+    private Alert withTimes(Alert stored, Period time) {
+        return new Alert(
+                stored.labels(),
+                stored.annotations(),
+                time.start(),
+                time.end(),
+                Instants.later(parts.loop().now(), time.end()),
+                stored.generatorUrl(),
+                false);
     }
 
     /// Has the muted resolutions of incidents sent after all, if nothing muted their real ends.
@@ -336,84 +332,15 @@ final class HiddenIncidents {
         return due.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
-    private List<Route> unaware(Alert alert) {
-        return routes(alert).stream().filter(route -> !progress.isOpen(alert, route)).toList();
-    }
-
-    /// An incident whose hold ran out may have been longer, and the routes that it left out get it
-    /// then.
-    private void judgeWhole(Alert incident, PastMuting truth) {
-        List<String> leftOut = parts.holds().leftOut(incident.labels());
-        Alert whole = withTimes(incident, Lifetime.of(incident));
-        List<Route> routes = routes(whole);
-        Map<String, Skip> skips =
-                skips(whole, routes, truth, route -> !leftOut.contains(route.id()));
-        if (skips.size() < routes.size()) {
-            queue(whole, skips);
-            parts.holds().leaveOut(whole, List.of());
-        }
-    }
-
-    /// An entry that changed after the incident had ended has judged all of it.
-    private Map<String, Skip> skipsBefore(Alert alert, PastMuting belief) {
-        return parts.table()
-                .of(alert)
-                .filter(entry -> !entry.since().isBefore(alert.endsAt()))
-                .map(BacklogEntry::skips)
-                .orElseGet(() -> belief.skips(alert, routes(alert)));
-    }
-
-    /// @param reopened whether its resolution is about to be sent. Its other routes wait for that
-    private void judgeEnded(Alert alert, PastMuting truth, int skippedBefore, boolean reopened) {
-        List<Route> routes = routes(alert);
-        Map<String, Skip> skips =
-                skips(asItFired(alert), routes, truth, route -> progress.hasResolved(alert, route));
-        if (skips.size() >= Math.min(skippedBefore, routes.size())) {
-            return;
-        }
-        if (reopened) {
-            unnotified(alert.fingerprint());
-        } else {
-            queue(alert.heardAt(parts.loop().now()), skips);
-        }
-    }
-
-    /// The routes that would not have notified an incident, and those that already have.
-    private static Map<String, Skip> skips(
-            Alert incident, List<Route> routes, PastMuting truth, Predicate<Route> hasNotified) {
-        var skips = new HashMap<>(truth.skips(incident, routes));
-        routes.stream().filter(hasNotified).forEach(route -> skips.put(route.id(), NOTIFIED));
-        return skips;
+    /// The IDs of the routes at which an alert is not open.
+    private List<String> unaware(Alert alert) {
+        return routes(alert).stream()
+                .filter(route -> !progress.isOpen(alert, route))
+                .map(Route::id)
+                .toList();
     }
 
     private List<Route> routes(Alert alert) {
         return parts.routing().get().routes(alert);
-    }
-
-    /// An entry that is done stays so, and a millisecond more gives the incident another. A route
-    /// that still awaits its resolution is not skipped.
-    private void queue(Alert alert, Map<String, Skip> judged) {
-        var skips = new HashMap<>(judged);
-        skips.keySet().retainAll(unaware(alert).stream().map(Route::id).toList());
-        BacklogTable table = parts.table();
-        if (!isQueued(alert.fingerprint()) && table.hasRoom(alert)) {
-            Alert incident =
-                    new Alert(
-                            alert.labels(),
-                            alert.annotations(),
-                            alert.startsAt().minusMillis(table.of(alert).isPresent() ? 1 : 0),
-                            alert.endsAt(),
-                            alert.updatedAt(),
-                            alert.generatorUrl(),
-                            false);
-            var _ =
-                    table.put(
-                            new BacklogEntry(
-                                    incident,
-                                    Phase.FIRING,
-                                    alert.updatedAt(),
-                                    parts.peers().self(),
-                                    skips));
-        }
     }
 }

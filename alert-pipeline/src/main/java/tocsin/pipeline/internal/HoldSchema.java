@@ -18,7 +18,7 @@ import java.util.Optional;
 /// because a member without a majority repeats its holds with their old update time.
 public final class HoldSchema
         implements MapSchema<Fingerprint, HoldSchema.Hold>, Codec<HoldSchema.Hold> {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     /// As far as a rewind reaches.
     private static final Duration RETENTION = Duration.ofHours(4);
@@ -27,18 +27,12 @@ public final class HoldSchema
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    /// @param gaps for the source or target of an inhibition, oldest first
-    /// @param leftOut the IDs of the routes that had not got it when it was resolved
+    /// @param gaps for the source of an inhibition, oldest first
     public record Hold(
-            Optional<Instant> end,
-            Instant updatedAt,
-            Instant writtenAt,
-            List<Gap> gaps,
-            List<String> leftOut) {
-        /// Copies the lists.
+            Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Gap> gaps) {
+        /// Copies the list.
         public Hold {
             gaps = List.copyOf(gaps);
-            leftOut = List.copyOf(leftOut);
         }
     }
 
@@ -87,8 +81,7 @@ public final class HoldSchema
 
     @Override
     public Instant expiresAt(Fingerprint key, Hold value) {
-        boolean awaitsRewind = !value.gaps().isEmpty() || !value.leftOut().isEmpty();
-        return value.writtenAt().plus(awaitsRewind ? RETENTION : Holds.VALIDITY);
+        return value.writtenAt().plus(value.gaps().isEmpty() ? Holds.VALIDITY : RETENTION);
     }
 
     @Override
@@ -97,8 +90,6 @@ public final class HoldSchema
         value.end().ifPresent(out::instant);
         out.instant(value.updatedAt()).instant(value.writtenAt()).number(value.gaps().size());
         value.gaps().forEach(gap -> out.instant(gap.start()).instant(gap.end()));
-        out.number(value.leftOut().size());
-        value.leftOut().forEach(out::text);
         return out.bytes();
     }
 
@@ -109,18 +100,15 @@ public final class HoldSchema
         Instant updatedAt = in.instant();
         Instant writtenAt = in.instant();
         var gaps = new ArrayList<Gap>();
-        var leftOut = new ArrayList<String>();
-        if (in.version() == VERSION) {
+        if (in.version() >= 3) {
             for (int left = in.count(2); left > 0; left--) {
                 gaps.add(new Gap(in.instant(), in.instant()));
             }
-            for (int left = in.count(1); left > 0; left--) {
-                leftOut.add(in.text());
-            }
-        } else if (in.version() == 2) {
-            var _ = in.flag();
         }
-        in.end();
-        return new Hold(end, updatedAt, writtenAt, gaps, leftOut);
+        // Earlier versions end with fields that are no longer used.
+        if (in.version() == VERSION) {
+            in.end();
+        }
+        return new Hold(end, updatedAt, writtenAt, gaps);
     }
 }

@@ -4,7 +4,6 @@ import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.memory.Footprint;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.pipeline.internal.HoldSchema.Gap;
@@ -57,23 +56,12 @@ public final class Holds {
     }
 
     private static long size(Hold hold) {
-        return HOLD_BYTES
-                + GAP_BYTES * hold.gaps().size()
-                + hold.leftOut().stream().mapToLong(Footprint::of).sum();
+        return HOLD_BYTES + GAP_BYTES * hold.gaps().size();
     }
 
     /// Holds an alert, given with the end that it would get.
     void hold(Alert ended) {
-        leaveOut(ended, leftOut(ended.labels()));
-    }
-
-    /// Notes the routes that have not got a held alert, given with its resolution.
-    void leaveOut(Alert ended, List<String> routes) {
-        put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()), routes);
-    }
-
-    List<String> leftOut(Labels alert) {
-        return of(alert).map(Hold::leftOut).orElse(List.of());
+        put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()));
     }
 
     /// Ends the hold of an alert if this is a later version that fires.
@@ -88,11 +76,11 @@ public final class Holds {
                     if (raised.startsAt().isBefore(end) && isSource(raised.labels())) {
                         gaps.add(new Gap(end, raised.updatedAt()));
                     }
-                    put(raised, Optional.empty(), gaps, List.of());
+                    put(raised, Optional.empty(), gaps);
                 });
     }
 
-    /// Replaces the gaps of an inhibition's source or target by those that a rewind has found.
+    /// Replaces the gaps of an inhibition's source by those that a rewind has found.
     ///
     /// @param start when it began, as far as the pipeline knows
     /// @param until how long it is known to have fired
@@ -114,20 +102,17 @@ public final class Holds {
         Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
         Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
         if (!end.equals(held) || !gaps.equals(gapsOf(last.labels()))) {
-            put(last, end, gaps, end.isPresent() ? leftOut(last.labels()) : List.of());
+            put(last, end, gaps);
         }
     }
 
-    private void put(Alert version, Optional<Instant> end, List<Gap> gaps, List<String> leftOut) {
+    private void put(Alert version, Optional<Instant> end, List<Gap> gaps) {
         Instant updatedAt =
                 Instants.later(
                         version.updatedAt(),
                         of(version.labels()).map(Hold::updatedAt).orElse(Instant.MIN));
         List<Gap> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
-        var _ =
-                map.put(
-                        version.fingerprint(),
-                        new Hold(end, updatedAt, clock.instant(), newest, leftOut));
+        var _ = map.put(version.fingerprint(), new Hold(end, updatedAt, clock.instant(), newest));
     }
 
     boolean isSource(Labels alert) {

@@ -21,16 +21,16 @@ final class HoldsTest {
         var loop = new SimLoop();
         MemoryPool memory = MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
         var map = new HomeReplication("a").open(new HoldSchema(), loop);
-        var holds = new Holds(map, loop::now, _ -> false, memory);
+        var holds = new Holds(map, loop::now, _ -> true, memory);
         Instant now = loop.now();
         var ended = new Alert(Labels.of("alertname", "A"), Labels.EMPTY, now, now, now, "", false);
 
         holds.hold(ended);
         long plain = memory.used();
-        holds.leaveOut(ended, List.of("a route"));
-        long withRoute = memory.used();
-        holds.leaveOut(ended, List.of());
+        holds.correct(now.minusSeconds(60), now, List.of(ended));
+        long withGap = memory.used();
+        holds.correct(now, now, List.of(ended));
 
-        assertThat(plain).isPositive().isLessThan(withRoute).isEqualTo(memory.used());
+        assertThat(plain).isPositive().isLessThan(withGap).isEqualTo(memory.used());
     }
 }

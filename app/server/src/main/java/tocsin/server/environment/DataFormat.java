@@ -23,6 +23,7 @@ import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
+import tocsin.pipeline.internal.OccurrenceSchema;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
@@ -68,6 +69,7 @@ public final class DataFormat {
                         new BacklogSchema(Duration.ZERO),
                         new HoldSchema(),
                         new ExemptionSchema(),
+                        new OccurrenceSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DutySchema(),

@@ -1,0 +1,102 @@
+package tocsin.pipeline.internal;
+
+import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
+import tocsin.labels.Fingerprint;
+import tocsin.memory.Admission;
+import tocsin.memory.Footprint;
+import tocsin.memory.MemoryPool;
+import tocsin.pipeline.internal.Occurrences.Occurrence;
+import tocsin.pipeline.internal.Occurrences.Period;
+import tocsin.pipeline.internal.Occurrences.Rewound;
+import tocsin.replica.ReplicatedMap;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Records which routes did not get an incident before it ended. The notification log cannot say so
+/// later, when a rewind shows that they should have. An alert that all routes always get has no
+/// entry. Confined to the pipeline's loop.
+public final class UnnotifiedIncidents {
+    private static final String OWNER = "unnotified incidents";
+    private static final long ENTRY_BYTES = 350;
+    private static final long PERIOD_BYTES = 100;
+
+    private final ReplicatedMap<Fingerprint, Occurrences> map;
+    private final InstantSource clock;
+    private final MemoryPool memory;
+
+    public UnnotifiedIncidents(
+            ReplicatedMap<Fingerprint, Occurrences> map, InstantSource clock, MemoryPool memory) {
+        this.map = map;
+        this.clock = clock;
+        this.memory = memory;
+        map.forEach((_, entry) -> memory.add(OWNER, size(Optional.of(entry))));
+        map.watch((_, before, after) -> memory.add(OWNER, size(after) - size(before)));
+    }
+
+    private static long size(Optional<Occurrences> entry) {
+        return entry.map(each ->
+                        ENTRY_BYTES
+                                + PERIOD_BYTES
+                                        * (each.sent().size() + each.rewound().incidents().size())
+                                + each.sent().stream()
+                                        .flatMap(sent -> sent.unnotified().stream())
+                                        .mapToLong(Footprint::of)
+                                        .sum())
+                .orElse(0L);
+    }
+
+    Occurrences of(Fingerprint alert) {
+        return map.size() == 0 ? Occurrences.NONE : map.get(alert).orElse(Occurrences.NONE);
+    }
+
+    /// Records an ended incident. The past yields memory to current alerts.
+    ///
+    /// @param unnotified the IDs of the routes that do not get it
+    void add(Alert incident, Set<String> unnotified) {
+        Occurrences known = of(incident.fingerprint());
+        var added = new Occurrence(new Period(incident.startsAt(), incident.endsAt()), unnotified);
+        if (known.sent().isEmpty()
+                ? !unnotified.isEmpty() && memory.fits(OWNER, ENTRY_BYTES, Admission.LARGE_RULE)
+                : !known.sent().contains(added)) {
+            write(incident.fingerprint(), List.of(added), known.rewound());
+        }
+    }
+
+    /// Applies the incidents of one alert that a rewind has found.
+    ///
+    /// @param incidents oldest first, and at least one
+    /// @return the start of the first unnotified one that was longer than the pipeline has seen
+    Optional<Instant> correct(List<Alert> incidents) {
+        Fingerprint alert = incidents.getLast().fingerprint();
+        Occurrences known = of(alert);
+        if (known.sent().isEmpty()) {
+            return Optional.empty();
+        }
+        // Two rewinds can reach the same evaluation.
+        Instant through =
+                Instants.later(
+                        incidents.getLast().updatedAt(), known.rewound().through().plusMillis(1));
+        List<Period> times =
+                incidents.stream()
+                        .map(each ->
+                                new Period(
+                                        each.startsAt(), Instants.earlier(each.endsAt(), through)))
+                        .toList();
+        return write(alert, List.of(), new Rewound(through, times)).unnotified().stream()
+                .map(Occurrence::time)
+                .filter(time -> !known.covers(time))
+                .map(Period::start)
+                .findFirst();
+    }
+
+    private Occurrences write(Fingerprint alert, List<Occurrence> added, Rewound rewound) {
+        Occurrences merged = of(alert).merge(new Occurrences(added, rewound, clock.instant()));
+        var _ = map.put(alert, merged);
+        return merged;
+    }
+}
