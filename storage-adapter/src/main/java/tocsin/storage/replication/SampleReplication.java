@@ -205,12 +205,12 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         settled = true;
     }
 
-    /// Whether a write would reach all peers at once. A member that has never had a peer does not
-    /// expect any that it has not met.
+    /// Whether a write would reach all peers at once. A member with an empty disk expects its peers
+    /// too, because it may be joining a cluster that is running.
     ///
     /// @param configured the number of peers that it should have
     public boolean isFollowed(int configured) {
-        int expected = local.progress().hadPeers() ? Math.max(1, configured) : 0;
+        int expected = Math.max(configured, local.progress().hadPeers() ? 1 : 0);
         return log.isFollowedBy(Math.max(expected, client.peers().size()));
     }
 

@@ -87,6 +87,7 @@ final class MemberScenarioTest {
                     PARTITION       | 9215 | a member that is cut off passes a time first
                     PARTITION       | 9324 | a rewind finds an incident before an extra page
                     LOST_DISK       |    9 | a disk is lost just after an evaluation
+                    LOST_DISK       | 9406 | a sender reaches a new member before its peers do
                     STARVATION      |    7 | a short stall splits a scrape
                     STARVATION      |   21 | a starved member misses corrections
                     STARVATION      | 2009 | a member is paused before it logs a delivery

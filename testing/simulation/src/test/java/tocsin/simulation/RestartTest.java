@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
@@ -30,10 +30,14 @@ final class RestartTest {
 
     /// A peer's rule waits only 250 ms longer than samples usually take.
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2})
-    void theFirstSampleAfterARestartReachesBothPeersAtOnce(long seed) {
+    @CsvSource({"0, false", "1, false", "2, false", "0, true", "1, true", "2, true"})
+    void theFirstSampleAfterARestartReachesBothPeersAtOnce(long seed, boolean losesDisk) {
         runThreeMembers(seed);
-        cluster.crash("c");
+        if (losesDisk) {
+            cluster.loseDisk("c");
+        } else {
+            cluster.crash("c");
+        }
         cluster.time.advance(Duration.ofSeconds(20));
 
         assertThat(timeUntilListening("c")).isLessThan(Duration.ofSeconds(5));
@@ -58,10 +62,11 @@ final class RestartTest {
     }
 
     @Test
-    void theFirstMemberOfANewClusterDoesNotWait() {
+    void theFirstMemberOfANewClusterRunsAfterTheSameWait() {
         cluster = new SimCluster(new SplittableRandom(0), 3);
 
-        assertThat(timeUntilListening("a")).isZero();
+        assertThat(timeUntilListening("a")).isEqualTo(Duration.ofSeconds(5));
+        assertThat(cluster.live().get("a").member().isRunning()).isTrue();
     }
 
     private void runThreeMembers(long seed) {
