@@ -3,12 +3,13 @@ package tocsin.rules.promql;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /// Tells from the timestamps of a series whether samples are missing. Times are in milliseconds.
 final class SeriesLag {
-    /// A gap that is shorter than the usual ones by this factor comes from a restart of the sender.
-    private static final double MAX_MULTIPLE = 4.5;
+    /// The usual gap is at most this many intervals. A smaller divisor is likely to be chance.
+    private static final int MAX_MULTIPLE = 4;
 
     /// By how much of their interval the times of scrapes vary.
     private static final double PRECISION = 0.02;
@@ -45,8 +46,8 @@ final class SeriesLag {
         return Gap.NONE;
     }
 
-    /// The lower quartile of the times between the samples, or the shortest if the quartile is a
-    /// small multiple of it. Most samples are then missing, as on one side of a partition.
+    /// The lower quartile of the times between the samples, or the part of it that divides them
+    /// all. Most samples are then missing, as on one side of a partition.
     private static long interval(SampleBuffer samples) {
         long[] gaps =
                 IntStream.range(1, samples.size())
@@ -54,9 +55,15 @@ final class SeriesLag {
                         .sorted()
                         .toArray();
         long quartile = gaps[(gaps.length - 1) / 4];
-        double multiple = (double) quartile / gaps[0];
-        return multiple < MAX_MULTIPLE && Math.abs(multiple - Math.rint(multiple)) < PRECISION
-                ? gaps[0]
-                : quartile;
+        return IntStream.rangeClosed(1, MAX_MULTIPLE)
+                .mapToLong(parts -> quartile / parts)
+                .filter(part -> Arrays.stream(gaps).allMatch(gap -> isMultiple(gap, part)))
+                .findFirst()
+                .orElse(quartile);
+    }
+
+    private static boolean isMultiple(long gap, long interval) {
+        double multiple = (double) gap / interval;
+        return multiple > 0.5 && Math.abs(multiple - Math.rint(multiple)) < PRECISION;
     }
 }

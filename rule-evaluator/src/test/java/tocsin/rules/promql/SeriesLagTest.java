@@ -17,8 +17,10 @@ class SeriesLagTest {
                     one sample is missing        | 15 15 15 15 15          | 16 | 16
                     most samples are missing     | 15 45 30 60 45 30       | 20 | 20
                     likewise, with some jitter   | 15.01 45 29.99 60 45 30 | 20 | 20
+                    no two are in a row          | 60 225 45 60 60 90 45   | 42 | 42
                     irregular                    | 11 19 17 20 18 17       | 16 |  0
                     a restart shifts the scrapes | 15 15 1 15 15 15        | 14 |  0
+                    likewise, by very little     | 15 15 0.1 15 15 15      | 14 |  0
                     """)
     void aSeriesIsOverdueAfterItsInterval(String what, String gaps, long age, long lag) {
         var samples = new SampleBuffer();
