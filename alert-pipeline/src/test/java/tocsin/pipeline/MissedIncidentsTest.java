@@ -842,9 +842,16 @@ final class MissedIncidentsTest {
         advanceTo(300);
 
         a.pipeline.rewound(List.of(ended("Host", 50, realEnd), firing("Host", 200)));
-        world.advance(30);
-
+        advanceTo(330);
         assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
+
+        send(a, firing("Site", 200));
+        send(a, ended("Host", 200, 330));
+        advanceTo(500);
+        send(a, firing("Site", 200));
+        a.pipeline.rewound(List.of(ended("Host", 50, realEnd), ended("Host", 200, 330)));
+        world.advance(100);
+        assertThat(pagesOf("Host")).doesNotContain("Host 50");
     }
 
     /// The second instance fires and ends between two flushes of its group.

@@ -205,10 +205,8 @@ final class HiddenIncidents {
             // A skip would mute a reopened resolution again.
             if (isQueued(id) || reopened.contains(id)) {
                 judgeSoon(id, suspects.getFirst().time().start());
-            } else if (alert.isResolved(now)) {
-                queueFirst(alert, suspects, truth);
-            } else {
-                exempt(alert, suspects, truth);
+            } else if (!alert.isResolved(now) || parts.table().hasRoom(alert)) {
+                judge(alert, suspects, truth);
             }
         }
     }
@@ -240,31 +238,27 @@ final class HiddenIncidents {
         return skips;
     }
 
-    /// The notification of an open alert stands for its earlier incidents too.
-    private void exempt(Alert open, List<Occurrence> incidents, PastMuting truth) {
-        List<Map<String, Skip>> skips =
-                incidents.stream().map(each -> skips(open, each, truth)).toList();
-        List<String> due =
-                unaware(open).stream()
-                        .filter(route -> skips.stream().anyMatch(each -> !each.containsKey(route)))
-                        .toList();
-        if (!due.isEmpty()) {
-            parts.exemptions().grant(open, due);
-        }
-    }
-
-    /// Queues the first incident that a route is to get, and leaves the others to the next search.
-    private void queueFirst(Alert stored, List<Occurrence> incidents, PastMuting truth) {
+    /// Sends a stored alert to the routes that would have notified its incidents. If it is open, it
+    /// stands for them all. Otherwise the first is queued, and the others wait for the next search.
+    private void judge(Alert stored, List<Occurrence> incidents, PastMuting truth) {
+        var due = new LinkedHashSet<String>();
         for (Occurrence each : incidents) {
             Map<String, Skip> skips = skips(stored, each, truth);
-            if (skips.size() < routes(stored).size() && parts.table().hasRoom(stored)) {
-                var muted = new HashSet<>(each.unnotified());
-                muted.retainAll(skips.keySet());
-                parts.unnotified().add(withTimes(stored, each.time()), muted);
+            if (skips.size() == routes(stored).size()) {
+                continue;
+            }
+            var muted = new HashSet<>(each.unnotified());
+            muted.retainAll(skips.keySet());
+            parts.unnotified().add(withTimes(stored, each.time()), muted);
+            if (stored.isResolved(parts.loop().now())) {
                 queue(stored, each.time(), skips);
                 judgeSoon(stored.fingerprint(), each.time().end());
                 return;
             }
+            unaware(stored).stream().filter(route -> !skips.containsKey(route)).forEach(due::add);
+        }
+        if (!due.isEmpty()) {
+            parts.exemptions().grant(stored, List.copyOf(due));
         }
     }
 

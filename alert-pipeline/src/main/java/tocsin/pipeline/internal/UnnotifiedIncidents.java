@@ -54,7 +54,7 @@ public final class UnnotifiedIncidents {
         return map.size() == 0 ? Occurrences.NONE : map.get(alert).orElse(Occurrences.NONE);
     }
 
-    /// Records an ended incident. The past yields memory to current alerts.
+    /// Records an incident up to its end. The past yields memory to current alerts.
     ///
     /// @param unnotified the IDs of the routes that do not get it
     void add(Alert incident, Set<String> unnotified) {
