@@ -135,12 +135,12 @@ final class Backlogs {
             }
             if (backlog && unreported != null && isCurrent(interval())) {
                 dueSince.accumulateAndGet(unreportedSince, Math::min);
-                report(series);
+                report(series, Long.MIN_VALUE);
             }
         }
 
-        void report(Labels series) {
-            if (unreported != null) {
+        void report(Labels series, long arrivedSince) {
+            if (unreported != null && unreportedSince >= arrivedSince) {
                 onDue.accept(series, unreported);
                 unreported = null;
             }
@@ -218,16 +218,15 @@ final class Backlogs {
         report(since, run -> run.isCurrent(run.interval()));
     }
 
+    /// @param selected applies to the runs that go on. One that has ended is current
     private void report(long arrivedSince, Predicate<Run> selected) {
-        BiConsumer<Run, Labels> report =
-                (run, series) ->
-                        run.update(() -> {
-                            if (run.unreportedSince >= arrivedSince && selected.test(run)) {
-                                run.report(series);
-                            }
-                        });
-        ended.forEach(report);
-        runs.forEach((series, run) -> report.accept(run, series));
+        ended.forEach((run, series) -> run.update(() -> run.report(series, arrivedSince)));
+        runs.forEach((series, run) ->
+                run.update(() -> {
+                    if (selected.test(run)) {
+                        run.report(series, arrivedSince);
+                    }
+                }));
     }
 
     /// The oldest timestamp of the backlogs that are not due yet, or [Instant#MAX].

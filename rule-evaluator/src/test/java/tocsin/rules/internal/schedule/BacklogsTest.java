@@ -43,6 +43,18 @@ class BacklogsTest {
     }
 
     @Test
+    void afterAFaultOfAMemberOneLateSampleIsDue() {
+        arrive(100, 117);
+        arrive(115, 128);
+        arrive(130, 135);
+        assertThat(due).isEmpty();
+
+        backlogs.sweepAfterFault(110_000);
+
+        assertThat(due).contains(new Backlogs.Range(100_000, 100_000));
+    }
+
+    @Test
     void jitterIsNoBacklog() {
         var random = new Random(1);
         for (long scrape = 30; scrape < 24 * HOUR; scrape += 15) {
