@@ -51,7 +51,8 @@ public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, L
         CAUGHT_UP,
         /// It was skipped because the previous one was still running.
         TOO_SLOW,
-        /// It was missed, and skipped under the downtime policy or the catch-up limit.
+        /// It was missed, and skipped under the downtime policy or the catch-up limit, or because
+        /// its member was cut off.
         LET_GO
     }
 }

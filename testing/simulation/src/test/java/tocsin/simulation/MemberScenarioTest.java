@@ -87,6 +87,7 @@ final class MemberScenarioTest {
                     PARTITION       |  9215 | a member that is cut off passes a time first
                     PARTITION       |  9324 | a rewind finds an incident before an extra page
                     PARTITION       |  9524 | a minority gets no two scrapes in a row
+                    PARTITION       | 11105 | a member that is cut off skips the end of an alert
                     LOST_DISK       |     9 | a disk is lost just after an evaluation
                     LOST_DISK       |  9406 | a sender reaches a new member before its peers do
                     STARVATION      |     7 | a short stall splits a scrape

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.evaluation;
 
+import tocsin.rules.RuleGroupMark;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.state.LateSamples;
@@ -27,6 +28,7 @@ public final class GroupRun {
     private final BitSet begun = new BitSet();
     private final BitSet done = new BitSet();
     private final Predicate<Rule> permitted;
+    private final boolean cutOff;
     private int running;
     private boolean complete = true;
 
@@ -43,12 +45,20 @@ public final class GroupRun {
         this.late = late;
         this.tick = tick;
         this.onFinish = onFinish;
+        this.cutOff =
+                late.cutOffSince().isPresent()
+                        && group.rules().stream().anyMatch(Rule::alertsOnPushedSamples);
         this.started = context.loop().now();
         this.startedNanos = context.loop().monotonicNanos();
     }
 
     public Tick tick() {
         return tick;
+    }
+
+    /// How it appears in the group's history. A member that is cut off skips the alerting rules.
+    public RuleGroupMark.Kind kind() {
+        return cutOff ? RuleGroupMark.Kind.LET_GO : tick.kind();
     }
 
     public Instant started() {

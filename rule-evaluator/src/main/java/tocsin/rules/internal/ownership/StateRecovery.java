@@ -88,11 +88,19 @@ public final class StateRecovery {
                 .isPresent();
     }
 
+    /// Whether the last evaluation time was passed by a member that was cut off.
+    public boolean wasSkipped() {
+        return lastTick(stateKey())
+                .filter(tick -> tick.kind() == RuleGroupMark.Kind.LET_GO)
+                .isPresent();
+    }
+
     private Optional<String> lastEvaluator(String key) {
-        return progress.of(key).stream()
-                .flatMap(mark -> mark.ticks().stream())
-                .findFirst()
-                .map(RuleGroupMark.Tick::member);
+        return lastTick(key).map(RuleGroupMark.Tick::member);
+    }
+
+    private Optional<RuleGroupMark.Tick> lastTick(String key) {
+        return progress.of(key).stream().flatMap(mark -> mark.ticks().stream()).findFirst();
     }
 
     /// Prepares the alert state for evaluation on this member.

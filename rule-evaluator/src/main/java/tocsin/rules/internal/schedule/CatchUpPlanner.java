@@ -219,7 +219,7 @@ final class CatchUpPlanner {
                         late.isNegative() ? Duration.ZERO : late,
                         run.took(),
                         failed,
-                        run.tick().kind()));
+                        run.kind()));
         List<RuleGroupMark.Tick> before =
                 context.progress()
                         .of(group.spec().key())

@@ -248,9 +248,11 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
-        boolean ownerFailed = !handedOver && recovery.wasEvaluatedByLostMember();
+        // The last results of a failed owner may be on its disk only.
+        boolean lacksResults =
+                recovery.wasSkipped() || (!handedOver && recovery.wasEvaluatedByLostMember());
         // A changed group goes to whichever member loads it first, while its owner keeps sending.
-        Instant followedThrough = knowsSeries && !ownerFailed ? restoredTo : Instant.MIN;
+        Instant followedThrough = knowsSeries && !lacksResults ? restoredTo : Instant.MIN;
         Instant storedThrough = handedOver ? recovery.lastEvaluation() : followedThrough;
         group.rules().stream()
                 .filter(group::needsOwner)
@@ -267,8 +269,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             catchingUp = true;
         }
         rewinder.acquired(group, handedOver);
-        if (ownerFailed) {
-            // Its last results may be on its disk only.
+        if (lacksResults) {
             group.alertingRules().forEach(rule -> rewinder.rewind(rule, recovery.lastEvaluation()));
         }
     }
