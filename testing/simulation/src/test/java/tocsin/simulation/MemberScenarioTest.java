@@ -102,6 +102,17 @@ final class MemberScenarioTest {
         assertPasses(seed, faults);
     }
 
+    /// These seeds show faults at the end of a partition that are not fixed. In the first, an extra
+    /// page reopens an alert whose resolution was muted, and it is notified again. In the second, a
+    /// member has its peers' samples and alerts before it has noticed the heal, and resolves an
+    /// alert on recorded series that it has not corrected yet.
+    @ParameterizedTest
+    @CsvSource({"13168, DUPLICATE", "13179, EARLY_RESOLUTION"})
+    @Tag("soak")
+    void knownFailuresAreAsListed(long seed, Judge.Kind kind) {
+        assertThat(MemberScenario.run(seed, Faults.PARTITION).kinds()).containsExactly(kind);
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
