@@ -20,6 +20,7 @@ import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.OccurrenceSchema;
 import tocsin.pipeline.internal.Occurrences;
+import tocsin.pipeline.internal.Period;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
@@ -122,7 +123,7 @@ final class MergeLawsTest {
                                 Optional.of(time()).filter(_ -> random.nextBoolean()),
                                 time(),
                                 time(),
-                                List.of(new HoldSchema.Gap(time(), time())));
+                                List.of(new Period(time(), time())));
         HoldSchema.Hold hold = holds.get();
         assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
         var earlier =
@@ -146,8 +147,7 @@ final class MergeLawsTest {
     @Test
     void occurrences() {
         var schema = new OccurrenceSchema(Duration.ZERO);
-        Supplier<Occurrences.Period> periods =
-                () -> new Occurrences.Period(time().plusSeconds(random.nextInt(9)), time());
+        Supplier<Period> periods = () -> new Period(time().plusSeconds(random.nextInt(9)), time());
         Supplier<Occurrences> entries =
                 () ->
                         new Occurrences(

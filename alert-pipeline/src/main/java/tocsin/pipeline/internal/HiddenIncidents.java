@@ -10,7 +10,6 @@ import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.pipeline.internal.Occurrences.Occurrence;
-import tocsin.pipeline.internal.Occurrences.Period;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -229,11 +228,11 @@ final class HiddenIncidents {
     }
 
     /// The routes that would not have notified an incident, and those that already have.
-    private Map<String, Skip> skips(Alert stored, Occurrence incident, PastMuting truth) {
-        List<Route> routes = routes(stored);
-        var skips = new HashMap<>(truth.skips(withTimes(stored, incident.time()), routes));
+    private static Map<String, Skip> skips(
+            Alert incident, Set<String> unnotified, List<Route> routes, PastMuting truth) {
+        var skips = new HashMap<>(truth.skips(incident, routes));
         routes.stream()
-                .filter(route -> !incident.unnotified().contains(route.id()))
+                .filter(route -> !unnotified.contains(route.id()))
                 .forEach(route -> skips.put(route.id(), NOTIFIED));
         return skips;
     }
@@ -241,15 +240,17 @@ final class HiddenIncidents {
     /// Sends a stored alert to the routes that would have notified its incidents. If it is open, it
     /// stands for them all. Otherwise the first is queued, and the others wait for the next search.
     private void judge(Alert stored, List<Occurrence> incidents, PastMuting truth) {
+        List<Route> routes = routes(stored);
         var due = new LinkedHashSet<String>();
         for (Occurrence each : incidents) {
-            Map<String, Skip> skips = skips(stored, each, truth);
-            if (skips.size() == routes(stored).size()) {
+            Alert incident = withTimes(stored, each.time());
+            Map<String, Skip> skips = skips(incident, each.unnotified(), routes, truth);
+            if (skips.size() == routes.size()) {
                 continue;
             }
             var muted = new HashSet<>(each.unnotified());
             muted.retainAll(skips.keySet());
-            parts.unnotified().add(withTimes(stored, each.time()), muted);
+            parts.unnotified().add(incident, muted);
             if (stored.isResolved(parts.loop().now())) {
                 queue(stored, each.time(), skips);
                 judgeSoon(stored.fingerprint(), each.time().end());

@@ -27,17 +27,15 @@ public final class HoldSchema
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    /// @param gaps for the source of an inhibition, oldest first
+    /// @param gaps the times in which the source of an inhibition did not fire, although its
+    ///   receivers may know it as one incident; oldest first
     public record Hold(
-            Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Gap> gaps) {
+            Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Period> gaps) {
         /// Copies the list.
         public Hold {
             gaps = List.copyOf(gaps);
         }
     }
-
-    /// A time in which an alert did not fire, although its receivers may know it as one incident.
-    public record Gap(Instant start, Instant end) {}
 
     @Override
     public String name() {
@@ -99,10 +97,10 @@ public final class HoldSchema
         Optional<Instant> end = in.flag() ? Optional.of(in.instant()) : Optional.empty();
         Instant updatedAt = in.instant();
         Instant writtenAt = in.instant();
-        var gaps = new ArrayList<Gap>();
+        var gaps = new ArrayList<Period>();
         if (in.version() >= 3) {
             for (int left = in.count(2); left > 0; left--) {
-                gaps.add(new Gap(in.instant(), in.instant()));
+                gaps.add(new Period(in.instant(), in.instant()));
             }
         }
         // Earlier versions end with fields that are no longer used.

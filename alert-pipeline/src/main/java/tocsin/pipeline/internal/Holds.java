@@ -6,7 +6,6 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
-import tocsin.pipeline.internal.HoldSchema.Gap;
 import tocsin.pipeline.internal.HoldSchema.Hold;
 import tocsin.replica.ReplicatedMap;
 
@@ -74,7 +73,7 @@ public final class Holds {
                 .ifPresent(end -> {
                     var gaps = new ArrayList<>(gapsOf(raised.labels()));
                     if (raised.startsAt().isBefore(end) && isSource(raised.labels())) {
-                        gaps.add(new Gap(end, raised.updatedAt()));
+                        gaps.add(new Period(end, raised.updatedAt()));
                     }
                     put(raised, Optional.empty(), gaps);
                 });
@@ -86,18 +85,18 @@ public final class Holds {
     /// @param until how long it is known to have fired
     /// @param incidents oldest first, and at least one
     void correct(Instant start, Instant until, List<Alert> incidents) {
-        var gaps = new ArrayList<Gap>();
+        var gaps = new ArrayList<Period>();
         Instant from = start;
         for (Alert incident : incidents) {
             if (from.plusMillis(1).isBefore(incident.startsAt())) {
-                gaps.add(new Gap(from, incident.startsAt()));
+                gaps.add(new Period(from, incident.startsAt()));
             }
             from = incident.endsAt();
         }
         Alert last = incidents.getLast();
         Instant judged = Instants.earlier(until, last.updatedAt());
         if (from.isBefore(judged)) {
-            gaps.add(new Gap(from, judged));
+            gaps.add(new Period(from, judged));
         }
         Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
         Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
@@ -106,12 +105,12 @@ public final class Holds {
         }
     }
 
-    private void put(Alert version, Optional<Instant> end, List<Gap> gaps) {
+    private void put(Alert version, Optional<Instant> end, List<Period> gaps) {
         Instant updatedAt =
                 Instants.later(
                         version.updatedAt(),
                         of(version.labels()).map(Hold::updatedAt).orElse(Instant.MIN));
-        List<Gap> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
+        List<Period> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
         var _ = map.put(version.fingerprint(), new Hold(end, updatedAt, clock.instant(), newest));
     }
 
@@ -123,7 +122,7 @@ public final class Holds {
     List<Lifetime> withoutGaps(Lifetime whole) {
         var parts = new ArrayList<Lifetime>(1);
         Instant from = whole.start();
-        for (Gap gap : gapsOf(whole.labels())) {
+        for (Period gap : gapsOf(whole.labels())) {
             Instant to = Instants.earlier(gap.start(), whole.end());
             if (from.isBefore(to)) {
                 parts.add(new Lifetime(whole.labels(), from, to));
@@ -136,7 +135,7 @@ public final class Holds {
         return parts;
     }
 
-    private List<Gap> gapsOf(Labels alert) {
+    private List<Period> gapsOf(Labels alert) {
         return of(alert).map(Hold::gaps).orElse(List.of());
     }
 

@@ -2,7 +2,6 @@ package tocsin.pipeline.internal;
 
 import tocsin.labels.Fingerprint;
 import tocsin.pipeline.internal.Occurrences.Occurrence;
-import tocsin.pipeline.internal.Occurrences.Period;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;

@@ -32,17 +32,6 @@ public record Occurrences(List<Occurrence> sent, Rewound rewound, Instant writte
         sent = List.copyOf(all.subList(Math.max(0, all.size() - MAX_SENT), all.size()));
     }
 
-    /// A time in which an alert fired. The end is exclusive.
-    public record Period(Instant start, Instant end) {
-        boolean overlaps(Period other) {
-            return start.isBefore(other.end) && other.start.isBefore(end);
-        }
-
-        boolean contains(Period other) {
-            return !other.start.isBefore(start) && !other.end.isAfter(end);
-        }
-    }
-
     /// One occurrence.
     ///
     /// @param unnotified the IDs of the routes that did not get it

@@ -7,7 +7,6 @@ import tocsin.memory.Admission;
 import tocsin.memory.Footprint;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.internal.Occurrences.Occurrence;
-import tocsin.pipeline.internal.Occurrences.Period;
 import tocsin.pipeline.internal.Occurrences.Rewound;
 import tocsin.replica.ReplicatedMap;
 
