@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import java.util.HashSet;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -48,12 +49,16 @@ public final class StoredAlerts {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
     }
 
-    /// The alerts that are open at their receivers, each with the sample time at which it left the
-    /// rule's result, or will if it is missing at `slot`.
+    /// The alerts that fire or are open at their receivers, each with the sample time at which it
+    /// left the rule's result, or will if it is missing at `slot`.
     public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
         Duration keptFor = group.keptFiringFor(rule.spec());
         var open = new HashMap<Labels, Long>();
-        for (Fingerprint id : ledger.open(rule.key())) {
+        var alerts = new HashSet<>(ledger.open(rule.key()));
+        states.of(rule.key()).values().stream()
+                .filter(RuleAlerts::isFiring)
+                .forEach(alert -> alerts.add(alert.labels().fingerprint()));
+        for (Fingerprint id : alerts) {
             states.get(rule.key(), id)
                     .ifPresent(alert -> {
                         Optional<Instant> kept =
