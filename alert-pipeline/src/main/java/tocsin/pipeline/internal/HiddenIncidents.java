@@ -216,15 +216,14 @@ final class HiddenIncidents {
 
     /// The selected incidents of a stored alert that some route has not got, oldest first.
     private List<Occurrence> unnotified(Alert stored, Predicate<Period> selected) {
-        var found = new ArrayList<>(parts.unnotified().of(stored.fingerprint()).unnotified());
-        found.removeIf(each -> !selected.test(each.time()));
+        Occurrences known = parts.unnotified().of(stored.fingerprint());
         if (!stored.isResolved(parts.loop().now())) {
             var time = new Period(stored.startsAt(), soFar(stored).endsAt());
             if (selected.test(time)) {
-                found.add(new Occurrence(time, Set.copyOf(unaware(stored))));
+                known = known.with(new Occurrence(time, Set.copyOf(unaware(stored))));
             }
         }
-        return found;
+        return known.unnotified().stream().filter(each -> selected.test(each.time())).toList();
     }
 
     /// The routes that would not have notified an incident, and those that already have.

@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal;
 
+import java.util.ArrayList;
 import tocsin.duration.internal.Instants;
 
 import java.time.Instant;
@@ -50,6 +51,10 @@ public record Occurrences(List<Occurrence> sent, Rewound rewound, Instant writte
         }
     }
 
+    Occurrences with(Occurrence added) {
+        return merge(new Occurrences(List.of(added), rewound, writtenAt));
+    }
+
     Occurrences merge(Occurrences other) {
         Comparator<Rewound> newest =
                 Comparator.comparing(Rewound::through).thenComparing(Rewound::toString);
@@ -70,11 +75,18 @@ public record Occurrences(List<Occurrence> sent, Rewound rewound, Instant writte
                 .toList();
     }
 
+    /// The part of an occurrence that the rewind has not reached stands as it was sent.
     private Stream<Period> incidentsOf(Period time) {
-        List<Period> found = rewound.incidents().stream().filter(time::overlaps).toList();
-        return found.isEmpty() || time.end().isAfter(rewound.through())
-                ? Stream.of(time)
-                : found.stream();
+        Instant through = rewound.through();
+        var found = new ArrayList<>(rewound.incidents().stream().filter(time::overlaps).toList());
+        if (found.isEmpty()) {
+            return Stream.of(time);
+        }
+        if (time.end().isAfter(through)) {
+            boolean goesOn = found.getLast().end().equals(through);
+            found.add(new Period(goesOn ? found.removeLast().start() : through, time.end()));
+        }
+        return found.stream();
     }
 
     private Set<String> routesWithout(Period incident) {

@@ -88,6 +88,8 @@ final class MemberScenarioTest {
                     PARTITION       |  9324 | a rewind finds an incident before an extra page
                     PARTITION       |  9524 | a minority gets no two scrapes in a row
                     PARTITION       | 11105 | a member that is cut off skips the end of an alert
+                    PARTITION       | 13168 | an extra page reopens a notified incident
+                    PARTITION       | 13179 | an alert's state reaches a member before its ledger
                     LOST_DISK       |     9 | a disk is lost just after an evaluation
                     LOST_DISK       |  9406 | a sender reaches a new member before its peers do
                     STARVATION      |     7 | a short stall splits a scrape
@@ -100,17 +102,6 @@ final class MemberScenarioTest {
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
         assertPasses(seed, faults);
-    }
-
-    /// These seeds show faults at the end of a partition that are not fixed. In the first, an extra
-    /// page reopens an alert whose resolution was muted, and it is notified again. In the second, a
-    /// member has its peers' samples and alerts before it has noticed the heal, and resolves an
-    /// alert on recorded series that it has not corrected yet.
-    @ParameterizedTest
-    @CsvSource({"13168, DUPLICATE", "13179, EARLY_RESOLUTION"})
-    @Tag("soak")
-    void knownFailuresAreAsListed(long seed, Judge.Kind kind) {
-        assertThat(MemberScenario.run(seed, Faults.PARTITION).kinds()).containsExactly(kind);
     }
 
     @ParameterizedTest
