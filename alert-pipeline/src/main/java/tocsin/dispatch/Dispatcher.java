@@ -1,5 +1,6 @@
 package tocsin.dispatch;
 
+import java.util.function.Consumer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
@@ -39,6 +40,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private final DispatchMetrics metrics;
     private final GroupIndex groups = new GroupIndex();
     private final GroupingRecorder joined;
+    private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
     private Route tree;
     private boolean open;
 
@@ -76,6 +78,11 @@ public final class Dispatcher implements AlertStore.Listener {
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
         parts.alerts().forEach(alert -> place(alert, false, PreReloadState.NOTHING));
+    }
+
+    /// Calls the listener with an expired alert just before each of its groups flushes it.
+    public void onExpiry(Consumer<Alert> listener) {
+        expiryListeners.add(listener);
     }
 
     /// Starts flushing. Overdue groups are flushed at once.
@@ -371,6 +378,7 @@ public final class Dispatcher implements AlertStore.Listener {
         for (Alert alert : group.expired(now)) {
             metrics.expired();
             recordExpiry(group, alert);
+            expiryListeners.forEach(each -> each.accept(alert));
         }
         var flush =
                 new Flush(
@@ -430,6 +438,13 @@ public final class Dispatcher implements AlertStore.Listener {
     /// The group that an alert belongs to on a route, if it exists.
     public Optional<Snapshot> groupOf(Route route, Alert alert) {
         return group(route, parts.notifications().groupLabels(route, alert));
+    }
+
+    /// Whether an alert is in its group on a route. An ended one leaves it with the next flush.
+    public boolean isGrouped(Route route, Alert alert) {
+        Group group =
+                groups.get(GroupKey.of(route, parts.notifications().groupLabels(route, alert)));
+        return group != null && group.has(alert.fingerprint());
     }
 
     private static Snapshot snapshot(Group group, List<Alert> alerts) {

@@ -803,10 +803,10 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
-    /// A sender posts it, and resolves it or lets it expire.
+    /// A sender posts it, and resolves it or lets it expire. Its group is flushed at 80 and 380.
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anExtraPageHidesNoAlertOfAnotherSender(boolean expires) {
+    @CsvSource({"false, 200", "true, 200", "false, 400", "true, 400"})
+    void anExtraPageHidesNoAlertOfAnotherSender(boolean expires, int rewoundAt) {
         Member a = start("a");
         Member b = start("b");
         send(a, firing("Site", 0));
@@ -816,12 +816,34 @@ final class MissedIncidentsTest {
         if (!expires) {
             b.post(ended("Host", 50, 150));
         }
-        advanceTo(200);
+        advanceTo(190);
+        send(a, firing("Site", 0));
+        advanceTo(rewoundAt);
 
         send(a, ended("Site", 0, 40));
         world.advance(90);
 
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
+    @Test
+    void anExpiredAlertThatWasNotifiedIsNotRepeatedForAnExtraPageThatHidPartOfIt() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        a.post(ended("Host", 50, 500));
+        advanceTo(100);
+        send(a, ended("Site", 0, 100));
+        advanceTo(700);
+        Labels other = Labels.of("alertname", "Host", "instance", "2");
+        a.post(new Alert(other, Labels.EMPTY, at(700), at(2000), at(700), "", false));
+        advanceTo(800);
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-500", "Host 700");
+
+        a.pipeline.rewound(List.of(ended("Site", 0, 40)));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).hasSize(3);
     }
 
     /// It was inhibited for as long as it was seen, and the alert has fired again since.

@@ -107,6 +107,7 @@ public final class Backlog implements AlertStore.Listener {
                         .register(registry);
         parts.alerts().forEach(stored -> remember(stored.alert()));
         parts.alerts().listen(this);
+        parts.dispatcher().onExpiry(hidden::expired);
         parts.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
             sourceChanged.accept(entry.alert());

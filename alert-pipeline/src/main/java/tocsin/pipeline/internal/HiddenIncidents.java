@@ -76,6 +76,16 @@ final class HiddenIncidents {
         }
     }
 
+    /// Call it when an expiry is noticed. The log can tell which routes have got the alert only
+    /// until one of its groups has flushed it.
+    void expired(Alert ended) {
+        if (parts.routing().get().canBeInhibited(ended)
+                && routes(ended).stream()
+                        .allMatch(route -> parts.dispatcher().isGrouped(route, ended))) {
+            recordUnnotified(ended);
+        }
+    }
+
     private void recordUnnotified(Alert ended) {
         parts.unnotified()
                 .add(
@@ -177,10 +187,7 @@ final class HiddenIncidents {
                 stored.stream()
                         .filter(each -> each.isResolved(now) && doubted.test(each.endingAt(now)))
                         .toList();
-        // Nothing reports an expiry when it happens.
-        ended.stream()
-                .filter(each -> !each.isResolved(each.updatedAt()))
-                .forEach(this::recordUnnotified);
+        ended.stream().filter(each -> each.isExpired(now)).forEach(this::expired);
         Set<Fingerprint> reopened = reopen(ended, truth);
 
         // The store has another incident of an alert until its earlier ones are done.
