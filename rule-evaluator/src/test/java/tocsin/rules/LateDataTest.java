@@ -352,7 +352,9 @@ class LateDataTest {
     @ValueSource(
             strings = {
                 "expr: 'last_over_time(load[15s]) > 0', for: 3m, keep_firing_for: 1m",
-                "expr: 'last_over_time(load[15s]) > 0 and on (host) (load == 2 or ALERTS)'"
+                "expr: 'last_over_time(load[15s]) > 0 and on (host) (load == 2 or ALERTS)'",
+                "expr: 'last_over_time(load[15s]) > 0 and on (host) (load == 2 or"
+                        + " {alertstate=\"firing\"})'"
             })
     void aGapThatIsNotFilledHoldsForTheTolerance(String rule) {
         cluster.scrape(
