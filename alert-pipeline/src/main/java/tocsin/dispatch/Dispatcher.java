@@ -1,6 +1,5 @@
 package tocsin.dispatch;
 
-import java.util.function.Consumer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Groups alerts and flushes each group on schedule. Every member forms every group. Timers are

@@ -1,9 +1,9 @@
 package tocsin.pipeline.internal;
 
-import java.util.ArrayList;
 import tocsin.duration.internal.Instants;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

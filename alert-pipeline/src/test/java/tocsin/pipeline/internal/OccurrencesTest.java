@@ -2,12 +2,14 @@ package tocsin.pipeline.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
+
+import tocsin.pipeline.internal.Occurrences.Occurrence;
+import tocsin.pipeline.internal.Occurrences.Rewound;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
-import tocsin.pipeline.internal.Occurrences.Occurrence;
-import tocsin.pipeline.internal.Occurrences.Rewound;
 
 class OccurrencesTest {
     private static final Occurrence NOTIFIED = new Occurrence(period(0, 60), Set.of());

@@ -1,6 +1,5 @@
 package tocsin.rules.internal.state;
 
-import java.util.HashSet;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
