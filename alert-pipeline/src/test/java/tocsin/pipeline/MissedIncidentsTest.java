@@ -846,6 +846,34 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).hasSize(3);
     }
 
+    /// As in Alertmanager, the flush at 730 resolves the first page, whose own end was muted. The
+    /// second incident has not paged by then.
+    @Test
+    void aHiddenIncidentPagesAlthoughItsEndHasResolvedAnEarlierPage() {
+        Member a = start("a");
+        advanceTo(50);
+        send(a, firing("Host", 50));
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(120);
+        send(a, ended("Host", 50, 120));
+        advanceTo(300);
+        send(a, firing("Site", 100));
+        for (int second : List.of(400, 600)) {
+            advanceTo(second);
+            send(a, firing("Site", 100));
+            send(a, firing("Host", 400));
+        }
+        advanceTo(727);
+
+        send(a, ended("Site", 100, 500));
+        send(a, ended("Host", 400, 600));
+        world.advance(400);
+
+        assertThat(pagesOf("Host"))
+                .containsExactly("Host 50", "Host 400-600", "Host 400", "Host 400-600");
+    }
+
     /// It was inhibited for as long as it was seen, and the alert has fired again since.
     @ParameterizedTest
     @CsvSource({"150, ''", "190, Host 200"})

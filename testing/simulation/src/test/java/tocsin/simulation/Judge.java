@@ -245,9 +245,25 @@ final class Judge {
                 report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
             }
         }
-        if (own.size() > 1 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
+        if (own.stream().filter(page -> !isOnlyClosedBy(page, incident)).count() > 1
+                && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
+    }
+
+    /// Whether a page is that of an earlier incident, whose resolution was inhibited. As in
+    /// Alertmanager, the next resolution closes it, even if nothing was sent as firing before.
+    private boolean isOnlyClosedBy(Page page, Incident incident) {
+        return page.opened().isBefore(incident.start())
+                && page.first().start().isBefore(page.last().start())
+                && mayBeInhibited(incident.labels(), page.opened(), incident.start())
+                && received.stream()
+                        .filter(each ->
+                                each.receiver().equals(page.receiver())
+                                        && each.at().isAfter(incident.start())
+                                        && each.at().isBefore(page.closed()))
+                        .flatMap(each -> each.alerts().stream())
+                        .noneMatch(alert -> alert.labels().equals(incident.labels()));
     }
 
     /// Whether one side of a partition notified an incident as part of an earlier one, which the

@@ -43,61 +43,62 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    NONE            |     1 | a blip follows an incident
-                    NONE            |     2 | an inhibiting alert is held
-                    JITTER          |     8 | a group moves before its last results do
-                    JITTER          |  8014 | all members claim a group that has changed
-                    SPARSE          |  8012 | a changed group moves before its last results do
-                    LAG             |     5 | an incident lies wholly in a backlog
-                    LAG             |     6 | an incident from a backlog is held
-                    LAG             |    14 | an alert is inhibited when its backlog arrives
-                    LAG             |    36 | an alert is inhibited when its backlog arrives
-                    LAG             |    47 | an extra page inhibits an incident
-                    LAG             |   120 | an extra page mutes a resolution
-                    LAG             |   123 | an extra page mutes a resolution
-                    CRASHES_AND_LAG |   138 | an extra page mutes a resolution
-                    CRASHES_AND_LAG |  2001 | a series with one sample stalls
-                    CRASHES_AND_LAG |  2008 | a member stops after it finds a held incident
-                    CRASHES_AND_LAG |  7144 | a former owner's version gives a start
-                    PARTITION       |     2 | an incident lies wholly in a backlog
-                    PARTITION       |    77 | both sides resolve an incident
-                    PARTITION       |    83 | a group moves during a rewind
-                    PARTITION       |   103 | both sides hold an inhibiting alert
-                    PARTITION       |   152 | an extra page ends a hold
-                    PARTITION       |   230 | the sides disagree on an alert's start
-                    PARTITION       |   233 | both sides hold an alert before its flush
-                    PARTITION       |  2016 | a minority fires a held alert again
-                    PARTITION       |  4013 | a minority gets few samples during a hold
-                    PARTITION       |  5017 | one side resolves an alert as the other sends it
-                    PARTITION       |  6013 | a minority gets few samples of a new series
-                    PARTITION       |  7003 | one side holds an alert that the other resolved
-                    PARTITION       |  7107 | a minority gets every second sample of a new series
-                    PARTITION       |  7114 | a held alert is pending, and would be kept firing
-                    PARTITION       |  7127 | a gap ends an alert that reads its own state
-                    PARTITION       |  7161 | a resolved extra page has muted a resolution
-                    PARTITION       |  7193 | one side gets no sample of a new series
-                    PARTITION       |  7366 | an extra page hides two incidents of an alert
-                    PARTITION       |  7380 | an extra page is inhibited when it is withdrawn
-                    PARTITION       |  7407 | one side pages for two incidents as one
-                    PARTITION       |  7419 | an extra page is held after the heal
-                    PARTITION       |  7549 | a rewind moves back the end of an extended hold
-                    PARTITION       |  7625 | holds keep both parts of an incident from a route
-                    PARTITION       |  7678 | the log has forgotten that one side resolved
-                    PARTITION       |  9107 | an incident outlasts its hold and its inhibitor
-                    PARTITION       |  9215 | a member that is cut off passes a time first
-                    PARTITION       |  9324 | a rewind finds an incident before an extra page
-                    PARTITION       |  9524 | a minority gets no two scrapes in a row
-                    PARTITION       | 11105 | a member that is cut off skips the end of an alert
-                    PARTITION       | 13168 | an extra page reopens a notified incident
-                    PARTITION       | 13179 | an alert's state reaches a member before its ledger
-                    LOST_DISK       |     9 | a disk is lost just after an evaluation
-                    LOST_DISK       |  9406 | a sender reaches a new member before its peers do
-                    STARVATION      |     7 | a short stall splits a scrape
-                    STARVATION      |    21 | a starved member misses corrections
-                    STARVATION      |  2009 | a member is paused before it logs a delivery
-                    STARVATION      | 11010 | a starved member delays one sample of a scrape
-                    CLOCK_SKEW      |    26 | a step of a clock splits a scrape
-                    CLOCK_SKEW      |  9110 | a step of a clock exceeds the age of batches
+                    NONE            |      1 | a blip follows an incident
+                    NONE            |      2 | an inhibiting alert is held
+                    JITTER          |      8 | a group moves before its last results do
+                    JITTER          |   8014 | all members claim a group that has changed
+                    SPARSE          |   8012 | a changed group moves before its last results do
+                    LAG             |      5 | an incident lies wholly in a backlog
+                    LAG             |      6 | an incident from a backlog is held
+                    LAG             |     14 | an alert is inhibited when its backlog arrives
+                    LAG             |     36 | an alert is inhibited when its backlog arrives
+                    LAG             |     47 | an extra page inhibits an incident
+                    LAG             |    120 | an extra page mutes a resolution
+                    LAG             |    123 | an extra page mutes a resolution
+                    CRASHES_AND_LAG |    138 | an extra page mutes a resolution
+                    CRASHES_AND_LAG |   2001 | a series with one sample stalls
+                    CRASHES_AND_LAG |   2008 | a member stops after it finds a held incident
+                    CRASHES_AND_LAG |   7144 | a former owner's version gives a start
+                    CRASHES_AND_LAG | 220156 | a hidden incident's end closes an earlier page
+                    PARTITION       |      2 | an incident lies wholly in a backlog
+                    PARTITION       |     77 | both sides resolve an incident
+                    PARTITION       |     83 | a group moves during a rewind
+                    PARTITION       |    103 | both sides hold an inhibiting alert
+                    PARTITION       |    152 | an extra page ends a hold
+                    PARTITION       |    230 | the sides disagree on an alert's start
+                    PARTITION       |    233 | both sides hold an alert before its flush
+                    PARTITION       |   2016 | a minority fires a held alert again
+                    PARTITION       |   4013 | a minority gets few samples during a hold
+                    PARTITION       |   5017 | one side resolves an alert as the other sends it
+                    PARTITION       |   6013 | a minority gets few samples of a new series
+                    PARTITION       |   7003 | one side holds an alert that the other resolved
+                    PARTITION       |   7107 | a minority gets every second sample of a new series
+                    PARTITION       |   7114 | a held alert is pending, and would be kept firing
+                    PARTITION       |   7127 | a gap ends an alert that reads its own state
+                    PARTITION       |   7161 | a resolved extra page has muted a resolution
+                    PARTITION       |   7193 | one side gets no sample of a new series
+                    PARTITION       |   7366 | an extra page hides two incidents of an alert
+                    PARTITION       |   7380 | an extra page is inhibited when it is withdrawn
+                    PARTITION       |   7407 | one side pages for two incidents as one
+                    PARTITION       |   7419 | an extra page is held after the heal
+                    PARTITION       |   7549 | a rewind moves back the end of an extended hold
+                    PARTITION       |   7625 | holds keep both parts of an incident from a route
+                    PARTITION       |   7678 | the log has forgotten that one side resolved
+                    PARTITION       |   9107 | an incident outlasts its hold and its inhibitor
+                    PARTITION       |   9215 | a member that is cut off passes a time first
+                    PARTITION       |   9324 | a rewind finds an incident before an extra page
+                    PARTITION       |   9524 | a minority gets no two scrapes in a row
+                    PARTITION       |  11105 | a member that is cut off skips the end of an alert
+                    PARTITION       |  13168 | an extra page reopens a notified incident
+                    PARTITION       |  13179 | an alert's state reaches a member before its ledger
+                    LOST_DISK       |      9 | a disk is lost just after an evaluation
+                    LOST_DISK       |   9406 | a sender reaches a new member before its peers do
+                    STARVATION      |      7 | a short stall splits a scrape
+                    STARVATION      |     21 | a starved member misses corrections
+                    STARVATION      |   2009 | a member is paused before it logs a delivery
+                    STARVATION      |  11010 | a starved member delays one sample of a scrape
+                    CLOCK_SKEW      |     26 | a step of a clock splits a scrape
+                    CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
                     """)
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
