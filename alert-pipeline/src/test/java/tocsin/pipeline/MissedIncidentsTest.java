@@ -1054,6 +1054,38 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    @Test
+    void soIsOneThatAnotherSourceWouldMuteNow() {
+        Member a = start("a");
+        resolveHostWhileSiteFires(a, a);
+        send(a, secondSite(400, 3_600));
+        advanceTo(420);
+
+        send(a, ended("Site", 100, 101));
+        world.advance(900);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 0-150");
+    }
+
+    /// The first withdrawal shows that the chat would have got it, and the second frees its end.
+    @Test
+    void soIsOneWhoseIncidentHasBeenSentToAnotherRouteSince() {
+        route = routeWithDefaultIntervals(child("chat", 120), child("pager", 30));
+        Member a = start("a");
+        resolveHostWhileSiteFires(a, a);
+        send(a, secondSite(140, 3_600));
+        advanceTo(420);
+        send(a, ended("Site", 100, 101));
+        advanceTo(500);
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "chat Host 0", "chat Host 0-150");
+
+        send(a, secondSite(140, 141));
+        world.advance(900);
+
+        assertThat(pagesOf("Host"))
+                .containsExactly("Host 0", "chat Host 0", "chat Host 0-150", "Host 0-150");
+    }
+
     /// The notification of the second instance replaces the group's log entry.
     @Test
     void soIsOneWhoseGroupHasBeenNotifiedSince() {
@@ -1099,6 +1131,11 @@ final class MissedIncidentsTest {
         advanceTo(300);
         send(ofSite, firing("Site", 100));
         advanceTo(400);
+    }
+
+    private Alert secondSite(long start, long end) {
+        Labels labels = labels("Site").with("instance", "2");
+        return new Alert(labels, Labels.EMPTY, at(start), at(end), world.loop.now(), "", false);
     }
 
     private List<String> pagesOf(String name) {

@@ -311,16 +311,24 @@ final class HiddenIncidents {
         record Target(LogKey key, Duration repeatInterval) {}
         var due = new LinkedHashMap<Target, Set<Fingerprint>>();
         for (Alert alert : ended) {
+            var unmuted = new LinkedHashSet<String>();
             for (Route route : routes(alert)) {
-                parts.routing()
-                        .get()
-                        .keys(route, alert)
-                        .filter(key -> parts.mutedResolutions().contains(key, alert))
-                        .filter(_ -> !truth.mutesEnd(alert, route))
-                        .map(key -> new Target(key, route.repeatInterval()))
-                        .forEach(target ->
-                                due.computeIfAbsent(target, _ -> new HashSet<>())
-                                        .add(alert.fingerprint()));
+                List<LogKey> muted =
+                        parts.routing()
+                                .get()
+                                .keys(route, alert)
+                                .filter(key -> parts.mutedResolutions().contains(key, alert))
+                                .filter(_ -> !truth.mutesEnd(alert, route))
+                                .toList();
+                for (LogKey key : muted) {
+                    unmuted.add(route.id());
+                    due.computeIfAbsent(
+                                    new Target(key, route.repeatInterval()), _ -> new HashSet<>())
+                            .add(alert.fingerprint());
+                }
+            }
+            if (!unmuted.isEmpty()) {
+                exempt(alert, unmuted);
             }
         }
         NotificationLog log = parts.notifications().log();
@@ -331,6 +339,18 @@ final class HiddenIncidents {
                         alerts,
                         target.repeatInterval()));
         return due.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    /// Lets a resolution pass what mutes its alert now, or did when its incident was judged.
+    private void exempt(Alert ended, Set<String> routes) {
+        parts.exemptions().grant(ended, List.copyOf(routes));
+        parts.table()
+                .missed(ended)
+                .ifPresent(entry -> {
+                    var skips = new HashMap<>(entry.skips());
+                    skips.keySet().removeAll(routes);
+                    var _ = parts.table().put(entry.skipping(skips));
+                });
     }
 
     /// The IDs of the routes at which an alert is not open.

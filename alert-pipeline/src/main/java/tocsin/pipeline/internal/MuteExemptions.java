@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The alerts that still fire or are held, and whose notification a sender's lag has prevented.
-/// They are flushed at once, and for a short time nothing mutes them on the routes that would have
-/// notified them. Confined to the pipeline's loop.
+/// The alerts whose notification a sender's lag has prevented: those that still fire or are held,
+/// and resolutions. They are flushed at once, and for a short time nothing mutes them on the routes
+/// that would have notified them. Confined to the pipeline's loop.
 public final class MuteExemptions {
     private final ReplicatedMap<Fingerprint, Exemption> map;
     private final InstantSource clock;

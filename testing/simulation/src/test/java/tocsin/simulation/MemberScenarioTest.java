@@ -55,6 +55,7 @@ final class MemberScenarioTest {
                     LAG             |     47 | an extra page inhibits an incident
                     LAG             |    120 | an extra page mutes a resolution
                     LAG             |    123 | an extra page mutes a resolution
+                    LAG             | 520188 | a second extra page mutes that resolution again
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
                     CRASHES_AND_LAG |   2001 | a series with one sample stalls
                     CRASHES_AND_LAG |   2008 | a member stops after it finds a held incident
