@@ -1054,6 +1054,26 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    /// A rewind dates its messages at the last evaluation, which is still the one that fired.
+    @Test
+    void soIsOneWhoseSourceIsWithdrawnBeforeItsNextEvaluation() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(200);
+        send(a, firing("Host", 0));
+        advanceTo(320);
+        send(a, firing("Site", 320));
+        advanceTo(325);
+        send(a, ended("Host", 0, 325));
+        advanceTo(335);
+
+        Instant fired = at(320);
+        send(a, firing("Site", 320).endingAt(fired.plusMillis(1)).heardAt(fired.plusMillis(2)));
+        world.advance(900);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 0-325");
+    }
+
     @Test
     void soIsOneThatAnotherSourceWouldMuteNow() {
         Member a = start("a");

@@ -57,13 +57,12 @@ final class HiddenIncidents {
         this.past = past;
     }
 
-    /// Call it before a rule's alert is resolved or held.
+    /// Call it before a rule's alert is resolved or held. One that has ended before its update time
+    /// has inhibited for too long.
     void ends(Alert ended) {
         firingSource(ended)
-                .filter(source ->
-                        ended.endsAt()
-                                .plus(TIMING.step())
-                                .isBefore(Instants.earlier(source.end(), ended.updatedAt())))
+                .filter(_ -> ended.endsAt().isBefore(ended.updatedAt()))
+                .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .ifPresent(source -> doubt(parts.holds().withoutGaps(source)));
     }
 
