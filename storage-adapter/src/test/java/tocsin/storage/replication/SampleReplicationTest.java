@@ -102,10 +102,24 @@ final class SampleReplicationTest {
         cluster.awaitContents(Contents.of(reference));
     }
 
-    private void cutBlocks(String... members) throws IOException {
-        for (String member : members) {
-            cluster.get(member).store().maintain(NOW);
-            cluster.get(member).store().maintain(NOW);
+    private static void cutBlocks(LocalStore store) throws IOException {
+        store.maintain(NOW);
+        store.maintain(NOW);
+    }
+
+    /// Stops the members, and gives each the same samples and blocks. Running ones would differ:
+    /// one that is still copying also takes a peer's block, and one that has only copied cuts none.
+    private void stopAndWriteBlocks(int from, int to) throws IOException {
+        cluster.close();
+        assertThat(reference.append(samples(from, to))).isEmpty();
+        var random = new Random(2);
+        for (String member : List.of("a", "b", "c")) {
+            var settings = StoreSettings.of(folder.resolve(member));
+            try (var store = LocalStore.open(settings, new PrometheusRegistry(), random)) {
+                assertThat(store.append(samples(from, to))).isEmpty();
+                cutBlocks(store);
+                assertThat(store.blocks()).hasSize(3);
+            }
         }
     }
 
@@ -216,9 +230,9 @@ final class SampleReplicationTest {
 
     @Test
     void anEmptyMemberCopiesTheHeadAndThenResumesTheBlocksAfterARestart() throws Exception {
-        write("a", 9 * HOUR, 0);
+        stopAndWriteBlocks(9 * HOUR, 0);
+        cluster.start("a", "b", "c");
         awaitEqual();
-        cutBlocks("a", "b");
         cluster.wipe("c");
         var parts = new AtomicInteger();
         cluster.dropped = request -> request.type() == Protocol.FILE && parts.incrementAndGet() > 6;
@@ -238,18 +252,14 @@ final class SampleReplicationTest {
 
     @Test
     void equalBlocksOfAnEarlierVersionAreNotCopied() throws Exception {
-        write("a", 9 * HOUR, 0);
-        awaitEqual();
-        cutBlocks("a", "b", "c");
-        cluster.close();
+        stopAndWriteBlocks(9 * HOUR, 0);
         for (String member : List.of("a", "b", "c")) {
             BlockFolders.remove(folder.resolve(member).resolve("replication"));
         }
         cluster.dropped = request -> request.type() == Protocol.FILE;
         cluster.start("a", "b", "c");
         awaitEqual();
-        var replication = cluster.get("c").replication();
-        eventually(() -> assertThat(replication.status().pendingBlocks()).isZero());
+        assertThat(cluster.get("c").replication().status().pendingBlocks()).isZero();
     }
 
     @Test
@@ -266,9 +276,9 @@ final class SampleReplicationTest {
 
     @Test
     void aDeletionReachesAnAbsentMemberAndIsNotUndoneByIt() throws Exception {
-        write("a", 9 * HOUR, 600);
+        stopAndWriteBlocks(9 * HOUR, 600);
+        cluster.start("a", "b", "c");
         awaitEqual();
-        cutBlocks("a", "b", "c");
         cluster.stop("c");
         cluster.get("a").replication().delete(GAUGE, at(5 * HOUR), at(900));
         reference.delete(GAUGE, at(5 * HOUR), at(900));
@@ -323,7 +333,7 @@ final class SampleReplicationTest {
             for (int from = ago; from > ago - HOUR; from -= 200) {
                 write(names.get(random.nextInt(fault == 0 ? 3 : 2)), from, from - 200);
             }
-            cutBlocks(names.getFirst());
+            cutBlocks(cluster.get(names.getFirst()).store());
             cluster.isolated = "";
             if (fault > 0) {
                 cluster.start(names.get(2));
@@ -395,9 +405,9 @@ final class SampleReplicationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anUnreadableBlockStaysMissingUntilAnotherPeerHasIt(boolean fileIsGone) throws Exception {
-        write("a", 9 * HOUR, 0);
+        stopAndWriteBlocks(9 * HOUR, 0);
+        cluster.start("a", "b", "c");
         awaitEqual();
-        cutBlocks("a", "b");
         cluster.stop("b");
         cluster.wipe("c");
         var damaged = cluster.get("a").store().replica().blocks().getLast();
