@@ -440,13 +440,6 @@ public final class Dispatcher implements AlertStore.Listener {
         return group(route, parts.notifications().groupLabels(route, alert));
     }
 
-    /// Whether an alert is in its group on a route. An ended one leaves it with the next flush.
-    public boolean isGrouped(Route route, Alert alert) {
-        Group group =
-                groups.get(GroupKey.of(route, parts.notifications().groupLabels(route, alert)));
-        return group != null && group.has(alert.fingerprint());
-    }
-
     private static Snapshot snapshot(Group group, List<Alert> alerts) {
         return new Snapshot(group.key(), group.route(), group.labels(), alerts, group.state());
     }

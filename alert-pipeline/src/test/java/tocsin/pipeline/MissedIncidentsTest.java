@@ -826,8 +826,31 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
-    @Test
-    void anExpiredAlertThatWasNotifiedIsNotRepeatedForAnExtraPageThatHidPartOfIt() {
+    /// It expires at 150, and its group would have been flushed at 380.
+    @ParameterizedTest
+    @ValueSource(ints = {140, 160})
+    void anExtraPageHidesNoAlertThatExpiresAroundARestart(int killedAt) {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        a.post(ended("Host", 50, 150));
+        advanceTo(killedAt);
+        send(a, firing("Site", 0));
+        world.advance(5);
+        a.kill();
+        advanceTo(200);
+        Member restarted = start("a");
+        advanceTo(250);
+
+        send(restarted, ended("Site", 0, 40));
+        world.advance(90);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExpiredAlertThatWasNotifiedIsNotRepeatedForAnExtraPageThatHidPartOfIt(boolean restarts) {
         Member a = start("a");
         send(a, firing("Site", 0));
         advanceTo(50);
@@ -839,6 +862,11 @@ final class MissedIncidentsTest {
         a.post(new Alert(other, Labels.EMPTY, at(700), at(2000), at(700), "", false));
         advanceTo(800);
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-500", "Host 700");
+        if (restarts) {
+            a.kill();
+            a = start("a");
+            advanceTo(820);
+        }
 
         a.pipeline.rewound(List.of(ended("Site", 0, 40)));
         world.advance(400);

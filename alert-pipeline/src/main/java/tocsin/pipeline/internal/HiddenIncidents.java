@@ -71,28 +71,22 @@ final class HiddenIncidents {
         if (storedOpen(ended)
                 .filter(open -> open.startsAt().isBefore(ended.endsAt()))
                 .isPresent()) {
-            recordUnnotified(ended);
+            parts.unnotified().add(ended, routesThatLack(ended));
         }
     }
 
-    /// Call it when an expiry is noticed. The log can tell which routes have got the alert only
-    /// until one of its groups has flushed it.
+    /// Call it whenever an expiry is noticed, and before a group flushes it.
     void expired(Alert ended) {
-        if (parts.routing().get().canBeInhibited(ended)
-                && routes(ended).stream()
-                        .allMatch(route -> parts.dispatcher().isGrouped(route, ended))) {
-            recordUnnotified(ended);
+        if (parts.routing().get().canBeInhibited(ended)) {
+            parts.unnotified().addExpired(ended, routesThatLack(ended));
         }
     }
 
-    private void recordUnnotified(Alert ended) {
-        parts.unnotified()
-                .add(
-                        ended,
-                        routes(ended).stream()
-                                .filter(route -> lacks(ended, route))
-                                .map(Route::id)
-                                .collect(Collectors.toSet()));
+    private Set<String> routesThatLack(Alert ended) {
+        return routes(ended).stream()
+                .filter(route -> lacks(ended, route))
+                .map(Route::id)
+                .collect(Collectors.toSet());
     }
 
     private boolean lacks(Alert ended, Route route) {
