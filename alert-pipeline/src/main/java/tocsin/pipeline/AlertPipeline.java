@@ -60,6 +60,8 @@ import tocsin.pipeline.internal.Holds;
 import tocsin.pipeline.internal.MuteExemptions;
 import tocsin.pipeline.internal.MutedResolutions;
 import tocsin.pipeline.internal.OccurrenceSchema;
+import tocsin.pipeline.internal.RecheckSchema;
+import tocsin.pipeline.internal.Rechecks;
 import tocsin.pipeline.internal.UnnotifiedIncidents;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
@@ -214,6 +216,12 @@ public final class AlertPipeline {
                                         .open(new OccurrenceSchema(settings.keepResolved()), loop),
                                 loop::now,
                                 settings.alerts().memory()),
+                        new Rechecks(
+                                parts.replication()
+                                        .open(new RecheckSchema(settings.keepResolved()), loop),
+                                loop,
+                                duty,
+                                settings.alerts().memory()),
                         new MutedResolutions(entries),
                         registry);
         notifications.revive(this::revive);
@@ -301,7 +309,10 @@ public final class AlertPipeline {
     }
 
     private Backlog openBacklog(
-            UnnotifiedIncidents unnotified, MutedResolutions muted, PrometheusRegistry registry) {
+            UnnotifiedIncidents unnotified,
+            Rechecks rechecks,
+            MutedResolutions muted,
+            PrometheusRegistry registry) {
         return new Backlog(
                 new Backlog.Parts(
                         loop,
@@ -310,6 +321,7 @@ public final class AlertPipeline {
                         holds,
                         exemptions,
                         unnotified,
+                        rechecks,
                         muted,
                         alerts,
                         (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),

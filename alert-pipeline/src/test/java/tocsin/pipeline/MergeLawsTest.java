@@ -21,6 +21,8 @@ import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.OccurrenceSchema;
 import tocsin.pipeline.internal.Occurrences;
 import tocsin.pipeline.internal.Period;
+import tocsin.pipeline.internal.Recheck;
+import tocsin.pipeline.internal.RecheckSchema;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Ticket;
@@ -170,6 +172,15 @@ final class MergeLawsTest {
         var exemption = new ExemptionSchema.Exemption(time(), List.of(member(), member()), time());
         assertThat(schema.decode(schema.encode(exemption))).isEqualTo(exemption);
         check(schema, () -> exemption);
+    }
+
+    @Test
+    void rechecks() {
+        var schema = new RecheckSchema(Duration.ZERO);
+        List<Period> doubted = List.of(new Period(time(), time()));
+        var recheck = new Recheck(Labels.of("site", "Zürich"), doubted, Instant.MAX, time());
+        assertThat(schema.decode(schema.encode(recheck))).isEqualTo(recheck);
+        check(schema, () -> recheck);
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Incidents that rules find after their end are notified in order, and muted as they would have
 /// been. Times are seconds since the start of the world.
@@ -784,6 +785,25 @@ final class MissedIncidentsTest {
         assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(pages);
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, true", "a b, false", "a b c, false", "a b c, true"})
+    void aHiddenIncidentIsNotifiedOnceIfAMemberStopsJustAfterTheRewind(
+            String names, boolean restarts) {
+        Member a = Stream.of(names.split(" ")).map(this::start).toList().getFirst();
+        hideAnIncident(a, a);
+
+        send(a, ended("Site", 0, 40));
+        world.advance(2);
+        a.kill();
+        if (restarts) {
+            world.advance(5);
+            start("a");
+        }
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
     @Test
     void aRestartDoesNotForgetWhichRoutesLackAnIncident() {
         Member a = start("a");
@@ -1132,6 +1152,20 @@ final class MissedIncidentsTest {
 
         assertThat(pagesOf("Host"))
                 .containsExactly("Host 0", "chat Host 0", "chat Host 0-150", "Host 0-150");
+    }
+
+    @Test
+    void soIsOneWhoseRewindIsFollowedByACrash() {
+        Member a = start("a");
+        Member b = start("b");
+        resolveHostWhileSiteFires(b, a);
+
+        send(a, ended("Site", 100, 101));
+        world.advance(2);
+        a.kill();
+        world.advance(900);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 0-150");
     }
 
     /// The notification of the second instance replaces the group's log entry.

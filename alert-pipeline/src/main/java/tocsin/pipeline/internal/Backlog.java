@@ -66,6 +66,7 @@ public final class Backlog implements AlertStore.Listener {
             Holds holds,
             MuteExemptions exemptions,
             UnnotifiedIncidents unnotified,
+            Rechecks rechecks,
             MutedResolutions mutedResolutions,
             AlertStore alerts,
             Writer writer,
@@ -120,6 +121,7 @@ public final class Backlog implements AlertStore.Listener {
     /// Begins to notify.
     public void open() {
         sequencer = new BacklogSequencer(parts, progress);
+        parts.rechecks().open(hidden::search);
         schedule();
     }
 
@@ -141,7 +143,7 @@ public final class Backlog implements AlertStore.Listener {
 
     /// Has an alert that fires or is held judged by its past.
     public void foundLate(Alert alert) {
-        hidden.judgeSoon(alert.fingerprint(), alert.startsAt());
+        parts.rechecks().judge(alert.fingerprint(), alert.startsAt());
     }
 
     /// Takes the incidents that a rewind has found, oldest first for each alert.
@@ -166,7 +168,7 @@ public final class Backlog implements AlertStore.Listener {
             Alert alert = missed ? ended(each) : each;
             boolean endsAtOnce = missed && couldOutlastInhibitor(alert);
             if (endsAtOnce) {
-                hidden.judgeSoon(alert.fingerprint(), alert.startsAt());
+                parts.rechecks().judge(alert.fingerprint(), alert.startsAt());
             }
             Optional<BacklogEntry> known = table.of(alert);
             boolean taken =

@@ -45,12 +45,6 @@ final class HiddenIncidents {
     private final DeliveryProgress progress;
     private final Supplier<PastMuting> past;
 
-    /// The times in which sources were taken to fire, and may not have. They are soon cleared.
-    private final List<Lifetime> doubts = new ArrayList<>();
-
-    /// The alerts that the next search judges in any case, each with the time from which it does.
-    private final Map<Fingerprint, Instant> toJudge = new LinkedHashMap<>();
-
     HiddenIncidents(Backlog.Parts parts, DeliveryProgress progress, Supplier<PastMuting> past) {
         this.parts = parts;
         this.progress = progress;
@@ -63,7 +57,8 @@ final class HiddenIncidents {
         firingSource(ended)
                 .filter(_ -> ended.endsAt().isBefore(ended.updatedAt()))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
-                .ifPresent(source -> doubt(parts.holds().withoutGaps(source)));
+                .ifPresent(source ->
+                        parts.holds().withoutGaps(source).forEach(parts.rechecks()::doubt));
     }
 
     /// Call it before the alert store gets a resolution.
@@ -105,7 +100,7 @@ final class HiddenIncidents {
         Alert last = incidents.getLast();
         parts.unnotified()
                 .correct(incidents)
-                .ifPresent(from -> judgeSoon(last.fingerprint(), from));
+                .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
         if (parts.holds().isSource(last.labels())) {
             Optional<Lifetime> source = firingSource(last);
             List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
@@ -116,7 +111,7 @@ final class HiddenIncidents {
                             known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
                             incidents);
             withoutGaps(known).forEach(before::remove);
-            doubt(List.copyOf(before));
+            before.forEach(parts.rechecks()::doubt);
         }
     }
 
@@ -146,32 +141,12 @@ final class HiddenIncidents {
         return open.endingAt(Instants.later(end, open.startsAt()));
     }
 
-    private void doubt(List<Lifetime> sources) {
-        if (!sources.isEmpty()) {
-            searchSoon();
-            doubts.addAll(sources);
-        }
-    }
-
-    /// Has an alert's incidents judged that last beyond a time.
-    void judgeSoon(Fingerprint alert, Instant from) {
-        searchSoon();
-        toJudge.merge(alert, from, Instants::earlier);
-    }
-
-    /// Other corrections follow within a moment, also from other members.
-    private void searchSoon() {
-        if (doubts.isEmpty() && toJudge.isEmpty()) {
-            parts.loop().after(TIMING.sourceWait(), this::search);
-        }
-    }
-
-    private void search() {
+    /// Notifies the incidents and resolutions that these entries of [Rechecks] bring to light.
+    void search(Map<Fingerprint, Recheck> due) {
         PastMuting truth = past.get();
-        Predicate<Alert> doubted = truth.inhibitedBy(List.copyOf(doubts));
-        var marked = new LinkedHashMap<>(toJudge);
-        doubts.clear();
-        toJudge.clear();
+        Predicate<Alert> doubted =
+                truth.inhibitedBy(due.values().stream().flatMap(Recheck::doubts).toList());
+
         var stored = new ArrayList<Alert>();
         parts.alerts().forEach(each -> stored.add(each.alert()));
 
@@ -184,14 +159,14 @@ final class HiddenIncidents {
         Set<Fingerprint> reopened = reopen(ended, truth);
 
         // The store has another incident of an alert until its earlier ones are done.
-        marked.forEach((id, from) -> {
-            if (isQueued(id)) {
-                judgeSoon(id, from);
+        due.forEach((id, entry) -> {
+            if (entry.judgesIncidents() && isQueued(id)) {
+                parts.rechecks().judge(id, entry.from());
             }
         });
         for (Alert alert : stored) {
             Fingerprint id = alert.fingerprint();
-            Instant from = marked.getOrDefault(id, Instant.MAX);
+            Instant from = due.containsKey(id) ? due.get(id).from() : Instant.MAX;
             List<Occurrence> suspects =
                     unnotified(
                             alert,
@@ -203,7 +178,7 @@ final class HiddenIncidents {
             }
             // A skip would mute a reopened resolution again.
             if (isQueued(id) || reopened.contains(id)) {
-                judgeSoon(id, suspects.getFirst().time().start());
+                parts.rechecks().judge(id, suspects.getFirst().time().start());
             } else if (!alert.isResolved(now) || parts.table().hasRoom(alert)) {
                 judge(alert, suspects, truth);
             }
@@ -252,7 +227,7 @@ final class HiddenIncidents {
             parts.unnotified().add(incident, muted);
             if (stored.isResolved(parts.loop().now())) {
                 queue(stored, each.time(), skips);
-                judgeSoon(stored.fingerprint(), each.time().end());
+                parts.rechecks().judge(stored.fingerprint(), each.time().end());
                 return;
             }
             unaware(stored).stream().filter(route -> !skips.containsKey(route)).forEach(due::add);

@@ -61,6 +61,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_LAG |   2008 | a member stops after it finds a held incident
                     CRASHES_AND_LAG |   7144 | a former owner's version gives a start
                     CRASHES_AND_LAG | 220156 | a hidden incident's end closes an earlier page
+                    CRASHES_AND_LAG | 225002 | a member crashes just after it withdraws an inhibitor
                     PARTITION       |      2 | an incident lies wholly in a backlog
                     PARTITION       |     77 | both sides resolve an incident
                     PARTITION       |     83 | a group moves during a rewind

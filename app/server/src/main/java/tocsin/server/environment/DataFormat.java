@@ -24,6 +24,7 @@ import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.OccurrenceSchema;
+import tocsin.pipeline.internal.RecheckSchema;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
@@ -70,6 +71,7 @@ public final class DataFormat {
                         new HoldSchema(),
                         new ExemptionSchema(),
                         new OccurrenceSchema(Duration.ZERO),
+                        new RecheckSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DutySchema(),
