@@ -108,6 +108,21 @@ final class MemberScenarioTest {
         assertPasses(seed, faults);
     }
 
+    /// These seeds fail, and their causes are not known.
+    @ParameterizedTest
+    @CsvSource({
+        "PARTITION, 328191, MISSED_PAGE",
+        "CRASHES_AND_LAG, 228196, MISSED_PAGE",
+        "PARTITION, 329137, EARLY_RESOLUTION",
+        "PARTITION, 329245, EARLY_RESOLUTION",
+        "CRASHES, 129313, INHIBITED_PAGE",
+        "LAG, 29050, DUPLICATE"
+    })
+    @Tag("soak")
+    void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind) {
+        assertThat(MemberScenario.run(seed, faults).kinds()).containsExactly(kind);
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
