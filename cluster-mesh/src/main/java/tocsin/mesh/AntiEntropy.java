@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -258,7 +259,7 @@ final class AntiEntropy<K, V> {
 
     /// The differences found in a peer's listing.
     private static final class Findings<K, V> {
-        private final Set<StoredEntry<K, V>> toSend = new HashSet<>();
+        private final Set<StoredEntry<K, V>> toSend = new LinkedHashSet<>();
         private final Set<StoredEntry<K, V>> lackingThere = new HashSet<>();
         private final Set<Long> lackingHere = new HashSet<>();
         private final Set<Long> differing = new HashSet<>();
