@@ -139,6 +139,18 @@ public final class AlertStore {
         return put(posted, false);
     }
 
+    /// Whether a rule's firing version is dated before the stored resolution of its incident. A
+    /// rule dates an alert by its evaluation, so no member's clock explains that order.
+    public boolean isOutdated(Alert raised) {
+        Alert stored = get(raised.fingerprint());
+        return stored != null
+                && stored.isResolved(stored.updatedAt())
+                && stored.updatedAt().isBefore(loop.now().plus(Replication.CLOCKS_APART))
+                && !raised.isResolved(raised.updatedAt())
+                && raised.startsAt().isBefore(stored.endsAt())
+                && raised.updatedAt().isBefore(stored.updatedAt());
+    }
+
     /// Like [#put(List)], but the new alerts of large rules are rejected sooner.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
         return put(raised, true);

@@ -107,11 +107,20 @@ record DeliveryStore(
         loop.after(
                 leases.timing().peerTimeout().multipliedBy(leases.rank(key)),
                 () -> {
-                    if (log.stamp(key).equals(before)) {
+                    ended.removeIf(id -> isLoggedOccurrenceFiring(key, id));
+                    if (log.stamp(key).equals(before) && !ended.isEmpty()) {
                         log.recordResolved(key, snapshot(key, selection), ended, repeatInterval);
                         escalations.recordResolved(key.group(), key.receiver(), ended);
                     }
                 });
+    }
+
+    /// The log entry of an alert's next occurrence can reach this member before the alert does.
+    private boolean isLoggedOccurrenceFiring(LogKey key, Fingerprint id) {
+        Alert alert = alerts.apply(id);
+        return alert != null
+                && !alert.isResolved(loop.now())
+                && log.last(key).filter(last -> last.at().isAfter(alert.startsAt())).isPresent();
     }
 
     /// Marks alerts that started long after the log entry as new occurrences, in case the

@@ -551,7 +551,8 @@ public final class AlertPipeline {
 
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
-    public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
+    public CompletableFuture<Integer> putFromRules(List<Alert> sent) {
+        List<Alert> raised = sent.stream().filter(each -> !alerts.isOutdated(each)).toList();
         raised.forEach(holds::observe);
         for (Alert each : raised) {
             if (!holds.isHeld(each)) {
