@@ -356,6 +356,33 @@ final class MissedIncidentsTest {
         assertThat(count(a, "skipped")).isEqualTo(1);
     }
 
+    /// The store has only the source's next occurrence.
+    @ParameterizedTest
+    @CsvSource({"100, rule", "250, rule", "250, sender", "250, expiry"})
+    void soDoesOneThatHasFiredAgainBeforeARestart(int killedAt, String endedBy) {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, ended("Site", 0, 200));
+        world.loop.after(Duration.ofSeconds(killedAt), b::kill);
+        advanceTo(199);
+        switch (endedBy) {
+            case "rule" -> send(a, ended("Site", 0, 199));
+            case "sender" -> a.post(ended("Site", 0, 199));
+            default -> {}
+        }
+        advanceTo(220);
+        send(a, firing("Site", 220));
+        advanceTo(300);
+        Member restarted = start("b");
+        advanceTo(310);
+
+        missed(restarted, ended("Host", 50, 150));
+        world.advance(60);
+
+        assertThat(pagesOf("Host")).isEmpty();
+        assertThat(verdict(restarted, "Host")).contains("it was inhibited by Site");
+    }
+
     @Test
     void aSourceMayArriveLaterOnAnotherMember() {
         Member a = start("a");
@@ -398,6 +425,23 @@ final class MissedIncidentsTest {
         world.advance(2);
         send(a, firing("Host", 200));
         assertThat(inhibitedBy(a, "Host")).isZero();
+    }
+
+    /// The peers flush the muted end of the first incident with the log entry of the second.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aMutedEndDoesNotRepeatTheNextIncidentIfItsLogEntryArrivesFirst(int owner) {
+        route = World.groupedByName();
+        Member member = Stream.of("a", "b", "c").map(this::start).toList().get(owner);
+        advanceTo(100);
+        missed(member, ended("Site", 0, 90), ended("Host", 10, 50));
+        advanceTo(200);
+
+        world.network.delay("alerts", Duration.ofMillis(100));
+        send(member, firing("Host", 150));
+        advanceTo(300);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 150");
     }
 
     @Test
@@ -591,6 +635,47 @@ final class MissedIncidentsTest {
         missed(a, ended(name, 0, 150));
         world.advance(60);
         assertThat(received).containsExactly(name + " 0", name + " 0-150");
+    }
+
+    /// It fires again for less than `group_wait`, so no flush includes it.
+    @ParameterizedTest
+    @CsvSource({"true, Disk 0;Disk 0-210", "false, ''"})
+    void soIsOneWhoseHoldHadEndedBeforeTheRewind(boolean wentOn, String pages) {
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(200);
+        send(a, firing("Disk", 0));
+        advanceTo(210);
+        hold(a, "Disk", 0, 210);
+        advanceTo(240);
+
+        a.pipeline.rewound(
+                wentOn
+                        ? List.of(ended("Disk", 0, 210))
+                        : List.of(ended("Disk", 0, 15), ended("Disk", 200, 210)));
+        send(a, ended("Disk", 0, 210));
+        world.advance(400);
+
+        assertThat(String.join(";", received)).isEqualTo(pages);
+    }
+
+    /// A member that was cut off keeps its alerts alive with the date of their last evaluation.
+    @ParameterizedTest
+    @ValueSource(ints = {90, 130})
+    void aRefreshFromBeforeAResolutionDoesNotReviveItsAlert(int evaluatedAt) {
+        Member a = start("a");
+        Member b = start("b");
+        send(a, firing("Disk", 0));
+        advanceTo(150);
+        send(a, ended("Disk", 0, 100));
+        advanceTo(151);
+
+        send(b, firing("Disk", 0).heardAt(at(evaluatedAt)));
+        advanceTo(350);
+
+        assertThat(received).containsExactly("Disk 0", "Disk 0-100");
     }
 
     @Test

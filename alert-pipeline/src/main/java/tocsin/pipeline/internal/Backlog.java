@@ -108,6 +108,8 @@ public final class Backlog implements AlertStore.Listener {
                         .register(registry);
         parts.alerts().forEach(stored -> remember(stored.alert()));
         parts.alerts().listen(this);
+        parts.unnotified()
+                .watch(id -> Optional.ofNullable(parts.alerts().get(id)).ifPresent(this::recall));
         parts.dispatcher().onExpiry(hidden::expired);
         parts.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
@@ -300,9 +302,11 @@ public final class Backlog implements AlertStore.Listener {
     public void arrived(@Nullable Alert before, Alert posted) {
         if (before != null) {
             remember(before); // an expiry is reported in no other way
+            if (before.isExpired(parts.loop().now())) {
+                hidden.expired(before);
+            }
             // An alert of a rule can hide that of any sender.
-            if (posted.isResolved(posted.updatedAt())
-                    && parts.routing().get().canBeInhibited(posted)) {
+            if (posted.isResolved(posted.updatedAt()) && hidden.takesPartInInhibition(posted)) {
                 hidden.resolved(posted);
             }
         }
@@ -323,7 +327,16 @@ public final class Backlog implements AlertStore.Listener {
         remember(tracked.alert());
     }
 
+    private void recall(Alert alert) {
+        Occurrences recorded = parts.unnotified().of(alert.fingerprint());
+        if (!recorded.sent().isEmpty() && parts.holds().isSource(alert.labels())) {
+            endedSources.recall(alert.labels(), recorded, parts.loop().now());
+            endedSourcesGauge.set(endedSources.size());
+        }
+    }
+
     private void remember(Alert alert) {
+        recall(alert);
         if (alert.isResolved(parts.loop().now()) && parts.holds().isSource(alert.labels())) {
             endedSources.observe(
                     table.missed(alert).map(BacklogEntry::alert).orElse(alert), parts.loop().now());

@@ -2,6 +2,7 @@ package tocsin.pipeline.internal;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.notify.Muting;
 import tocsin.reason.Reason;
 
@@ -25,8 +26,11 @@ public record BacklogEntry(
     /// Identifies an incident.
     public record Key(Fingerprint alert, Instant startsAt) {
         static Key of(Alert alert) {
-            return new Key(
-                    alert.fingerprint(), Instant.ofEpochMilli(alert.startsAt().toEpochMilli()));
+            return of(alert.labels(), alert.startsAt());
+        }
+
+        static Key of(Labels alert, Instant start) {
+            return new Key(alert.fingerprint(), Instant.ofEpochMilli(start.toEpochMilli()));
         }
     }
 

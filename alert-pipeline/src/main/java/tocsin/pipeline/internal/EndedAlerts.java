@@ -34,6 +34,21 @@ final class EndedAlerts {
             return;
         }
         ended.putLast(BacklogEntry.Key.of(alert), Lifetime.of(alert));
+        trim(now);
+    }
+
+    /// Adds the recorded occurrences of an alert that this process has not seen.
+    void recall(Labels alert, Occurrences recorded, Instant now) {
+        for (Occurrences.Occurrence each : recorded.sent()) {
+            Period time = each.time();
+            ended.putIfAbsent(
+                    BacklogEntry.Key.of(alert, time.start()),
+                    new Lifetime(alert, time.start(), time.end()));
+        }
+        trim(now);
+    }
+
+    private void trim(Instant now) {
         Instant oldest = now.minus(RETENTION);
         while (ended.size() > LIMIT
                 || (!ended.isEmpty() && ended.firstEntry().getValue().end().isBefore(oldest))) {

@@ -63,18 +63,29 @@ final class HiddenIncidents {
 
     /// Call it before the alert store gets a resolution.
     void resolved(Alert ended) {
-        if (storedOpen(ended)
-                .filter(open -> open.startsAt().isBefore(ended.endsAt()))
-                .isPresent()) {
+        if (storedOpen(ended).filter(open -> open.startsAt().isBefore(ended.endsAt())).isEmpty()) {
+            return;
+        }
+        if (parts.holds().isSource(ended.labels())) {
+            parts.unnotified().keep(ended, routesThatLack(ended));
+        } else {
             parts.unnotified().add(ended, routesThatLack(ended));
         }
     }
 
-    /// Call it whenever an expiry is noticed, and before a group flushes it.
+    /// Call it whenever an expiry is noticed, and before a group flushes it. That can be long after
+    /// it happened, and only the record shows that the log may have forgotten it since.
     void expired(Alert ended) {
-        if (parts.routing().get().canBeInhibited(ended)) {
-            parts.unnotified().addExpired(ended, routesThatLack(ended));
+        var time = new Period(ended.startsAt(), ended.endsAt());
+        if (takesPartInInhibition(ended)
+                && !parts.unnotified().of(ended.fingerprint()).covers(time)) {
+            parts.unnotified().keep(ended, routesThatLack(ended));
         }
+    }
+
+    boolean takesPartInInhibition(Alert alert) {
+        return parts.routing().get().canBeInhibited(alert)
+                || parts.holds().isSource(alert.labels());
     }
 
     private Set<String> routesThatLack(Alert ended) {
@@ -101,7 +112,9 @@ final class HiddenIncidents {
         parts.unnotified()
                 .correct(incidents)
                 .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
-        if (parts.holds().isSource(last.labels())) {
+        Optional<Instant> wronglyHeld = parts.holds().firstWrongGap(incidents);
+        wronglyHeld.ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
+        if (wronglyHeld.isPresent() || parts.holds().isSource(last.labels())) {
             Optional<Lifetime> source = firingSource(last);
             List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
             var before = new LinkedHashSet<>(withoutGaps(known));

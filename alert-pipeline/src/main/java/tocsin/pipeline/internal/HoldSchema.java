@@ -27,8 +27,8 @@ public final class HoldSchema
     ///
     /// @param end the end that it would get; empty once it fires again
     /// @param updatedAt the update time of the alert's version that said so
-    /// @param gaps the times in which the source of an inhibition did not fire, although its
-    ///   receivers may know it as one incident; oldest first
+    /// @param gaps the times in which it did not fire, although its receivers may know it as one
+    ///   incident; oldest first
     public record Hold(
             Optional<Instant> end, Instant updatedAt, Instant writtenAt, List<Period> gaps) {
         /// Copies the list.

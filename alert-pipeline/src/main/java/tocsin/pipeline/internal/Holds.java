@@ -21,8 +21,7 @@ import java.util.function.Predicate;
 /// The alerts of rules that are stored as firing only because their resolution is held. Such an
 /// alert inhibits nothing, and goes to no receiver that has not got it yet, so a wrong guess about
 /// late samples neither hides nor adds a page. A hold can join several incidents of a rule into
-/// one, so for the source of an inhibition, the gaps between them are kept too. Confined to the
-/// pipeline's loop.
+/// one, so the gaps between them are kept too. Confined to the pipeline's loop.
 public final class Holds {
     /// Rules repeat a hold with each refresh. One that a member of an earlier release has ended
     /// lapses after this time.
@@ -72,14 +71,14 @@ public final class Holds {
                 .flatMap(Hold::end)
                 .ifPresent(end -> {
                     var gaps = new ArrayList<>(gapsOf(raised.labels()));
-                    if (raised.startsAt().isBefore(end) && isSource(raised.labels())) {
+                    if (raised.startsAt().isBefore(end)) {
                         gaps.add(new Period(end, raised.updatedAt()));
                     }
                     put(raised, Optional.empty(), gaps);
                 });
     }
 
-    /// Replaces the gaps of an inhibition's source by those that a rewind has found.
+    /// Replaces the gaps of an alert by those that a rewind has found.
     ///
     /// @param start when it began, as far as the pipeline knows
     /// @param until how long it is known to have fired
@@ -112,6 +111,16 @@ public final class Holds {
                         of(version.labels()).map(Hold::updatedAt).orElse(Instant.MIN));
         List<Period> newest = gaps.subList(Math.max(0, gaps.size() - MAX_GAPS), gaps.size());
         var _ = map.put(version.fingerprint(), new Hold(end, updatedAt, clock.instant(), newest));
+    }
+
+    /// The start of the first gap in which one of these incidents of an alert fired after all.
+    Optional<Instant> firstWrongGap(List<Alert> incidents) {
+        List<Period> fired =
+                incidents.stream().map(each -> new Period(each.startsAt(), each.endsAt())).toList();
+        return gapsOf(incidents.getLast().labels()).stream()
+                .filter(gap -> fired.stream().anyMatch(gap::overlaps))
+                .map(Period::start)
+                .findFirst();
     }
 
     boolean isSource(Labels alert) {

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The ended occurrences of one alert, from the first that expired or that some route did not get.
-/// They are only added, so the versions of two members merge without loss.
+/// The ended occurrences of one alert, from the first that [UnnotifiedIncidents] records. They are
+/// only added, so the versions of two members merge without loss.
 ///
 /// @param sent as the pipeline got them, oldest first
 /// @param rewound when the alert really fired

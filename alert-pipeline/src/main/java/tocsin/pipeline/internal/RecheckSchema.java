@@ -16,10 +16,13 @@ import java.util.ArrayList;
 public final class RecheckSchema implements MapSchema<AlertKey, Recheck>, Codec<Recheck> {
     private static final int VERSION = 1;
 
+    /// A member that is away for longer may repeat a search, which finds nothing new.
+    private static final Duration DONE_RETENTION = Duration.ofMinutes(5);
+
     private final Duration retention;
     private final Codec<AlertKey> keys = new AlertSchema(Duration.ZERO).keys();
 
-    /// A schema that keeps an entry for `retention` after its last change.
+    /// A schema that keeps a pending entry for `retention` after its last change.
     public RecheckSchema(Duration retention) {
         this.retention = retention;
     }
@@ -47,7 +50,7 @@ public final class RecheckSchema implements MapSchema<AlertKey, Recheck>, Codec<
 
     @Override
     public Instant expiresAt(AlertKey key, Recheck value) {
-        return value.writtenAt().plus(retention);
+        return value.writtenAt().plus(value.isPending() ? retention : DONE_RETENTION);
     }
 
     @Override

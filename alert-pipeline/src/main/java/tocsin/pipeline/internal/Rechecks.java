@@ -9,6 +9,7 @@ import tocsin.memory.MemoryPool;
 import tocsin.notify.Peers;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Stamp;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -117,16 +118,28 @@ public final class Rechecks {
         boolean takes =
                 member.equals(peers.self())
                         || (peers.isInformed() && entries.entrySet().contains(oldest));
-        try {
-            if (takes && !entries.isEmpty()) {
-                for (Fingerprint alert : entries.keySet()) {
-                    var _ = map.put(new AlertKey(alert.bits(), member), Recheck.done(loop.now()));
-                }
-                search.orElseThrow().accept(entries);
+        if (takes && !entries.isEmpty()) {
+            var searched = new LinkedHashMap<AlertKey, Stamp>();
+            for (Fingerprint alert : entries.keySet()) {
+                var key = new AlertKey(alert.bits(), member);
+                map.versioned(key).ifPresent(entry -> searched.put(key, entry.stamp()));
             }
-        } finally {
-            scheduled.remove(member);
-            schedule(member);
+            loop.after(TIMING.step(), () -> finish(member, searched));
+            search.orElseThrow().accept(entries);
+        } else {
+            finish(member, Map.of());
         }
+    }
+
+    /// The results are in other maps, and get a moment to reach the disk and the peers first. An
+    /// entry that has changed since is searched again.
+    private void finish(String member, Map<AlertKey, Stamp> searched) {
+        searched.forEach((key, stamp) -> {
+            if (map.versioned(key).filter(entry -> entry.stamp().equals(stamp)).isPresent()) {
+                var _ = map.put(key, Recheck.done(loop.now()));
+            }
+        });
+        scheduled.remove(member);
+        schedule(member);
     }
 }

@@ -15,10 +15,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Records which routes did not get an incident before it ended. The notification log cannot say so
-/// later, when a rewind shows that they should have. An alert that all routes always get, and that
-/// never expires, has no entry. Confined to the pipeline's loop.
+/// later, when a rewind shows that they should have. An alert has no entry if all routes always get
+/// it, it never expires, and it inhibits nothing. Confined to the pipeline's loop.
 public final class UnnotifiedIncidents {
     private static final String OWNER = "unnotified incidents";
     private static final long ENTRY_BYTES = 350;
@@ -57,31 +58,25 @@ public final class UnnotifiedIncidents {
     ///
     /// @param unnotified the IDs of the routes that do not get it
     void add(Alert incident, Set<String> unnotified) {
+        if (!unnotified.isEmpty() || !of(incident.fingerprint()).sent().isEmpty()) {
+            keep(incident, unnotified);
+        }
+    }
+
+    /// Likewise, even if every route gets it. The past yields memory to current alerts.
+    void keep(Alert incident, Set<String> unnotified) {
         Occurrences known = of(incident.fingerprint());
-        var added = new Occurrence(timeOf(incident), unnotified);
-        if (known.sent().isEmpty() ? !unnotified.isEmpty() : !known.sent().contains(added)) {
-            append(incident.fingerprint(), added);
+        var added = new Occurrence(new Period(incident.startsAt(), incident.endsAt()), unnotified);
+        if (known.sent().isEmpty()
+                ? memory.fits(OWNER, ENTRY_BYTES, Admission.LARGE_RULE)
+                : !known.sent().contains(added)) {
+            write(incident.fingerprint(), List.of(added), known.rewound());
         }
     }
 
-    /// Records an expired incident once, even if every route got it. An expiry can be noticed long
-    /// after it happened, and only this record shows that the log may have forgotten it since.
-    void addExpired(Alert incident, Set<String> unnotified) {
-        if (!of(incident.fingerprint()).covers(timeOf(incident))) {
-            append(incident.fingerprint(), new Occurrence(timeOf(incident), unnotified));
-        }
-    }
-
-    private static Period timeOf(Alert incident) {
-        return new Period(incident.startsAt(), incident.endsAt());
-    }
-
-    /// The past yields memory to current alerts.
-    private void append(Fingerprint alert, Occurrence added) {
-        Occurrences known = of(alert);
-        if (!known.sent().isEmpty() || memory.fits(OWNER, ENTRY_BYTES, Admission.LARGE_RULE)) {
-            write(alert, List.of(added), known.rewound());
-        }
+    /// Calls the listener on every member when an alert's record changes.
+    void watch(Consumer<Fingerprint> listener) {
+        map.watch((alert, _, _) -> listener.accept(alert));
     }
 
     /// Applies the incidents of one alert that a rewind has found.
