@@ -82,13 +82,10 @@ final class Comparison {
                                 && entry.updatedAt().isAfter(sentFrom));
     }
 
-    /// Announces when an alert that was sent has really fired. A page that was resolved before the
-    /// rewind may have been extra too.
+    /// Announces when an alert has really fired, since a hold can join its incidents. A page that
+    /// was resolved before the rewind may have been extra too.
     private void announce(RuleAlert alert, Instant from) {
         List<LedgerEntry> entries = ledger.of(rule.key(), alert.labels().fingerprint());
-        if (entries.isEmpty()) {
-            return;
-        }
         var incidents = new ArrayList<>(ended(alert, entries));
         if (alert.state().orElse(null) instanceof AlertState.Firing firing) {
             incidents.add(new Span(firing.firedAt(), Instant.MAX));

@@ -199,10 +199,8 @@ final class Sender {
     }
 
     private void open(Instant firedAt) {
-        add(
-                firedAt.isBefore(situation.at()) ? Kind.FOUND_LATE : Kind.OPEN,
-                afterClosed(firedAt),
-                new Open());
+        boolean late = situation.occasion() == Occasion.REWIND || firedAt.isBefore(situation.at());
+        add(late ? Kind.FOUND_LATE : Kind.OPEN, afterClosed(firedAt), new Open());
     }
 
     /// An incident that may have ended for lack of samples is treated as if it had been seen in

@@ -75,6 +75,18 @@ class SenderTest {
                 .containsExactly(messages.split(", "));
     }
 
+    /// A rewind ends up to an interval after its last evaluation, so the next may hold the alert.
+    @ParameterizedTest
+    @CsvSource({"REWIND, FOUND_LATE 100 Open", "EVALUATION, OPEN 100 Open"})
+    void anAlertThatARewindOpensIsLate(Sender.Occasion occasion, String message) {
+        var firing = new AlertState.Firing(at(100), at(100), Optional.empty());
+        var fold = new Sender.Fold(Optional.of(firing), List.of());
+
+        assertThat(Sender.decide(fold, List.of(), Sender.Input.COMPLETE, at100(occasion)))
+                .extracting(SenderTest::describe)
+                .containsExactly(message);
+    }
+
     private static String describe(Sender.Message message) {
         return message.kind()
                 + " "
