@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Random rules and samples. Series come and go, with and without stale markers, have gaps, and are
@@ -183,9 +184,12 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
         return rules.lines().filter(rule -> rule.contains(name)).findAny().orElse("");
     }
 
-    /// Recorded series have a window too.
+    /// Recorded series have a window too. The first step of the subquery is at least 90 s old.
     private Duration shortestWindow(Labels alert) {
-        return Duration.ofMinutes(ruleOf(alert).matches(".*(\\[|:requests).*") ? 1 : 0);
+        String rule = ruleOf(alert);
+        return rule.contains("[1m])[2m:30s]")
+                ? Duration.ofSeconds(150)
+                : Duration.ofMinutes(rule.matches(".*(\\[|:requests).*") ? 1 : 0);
     }
 
     /// Whether an alert's rule reads a series of its own site and host, if it has any.
@@ -210,8 +214,17 @@ public record Workload(String rules, List<List<Scrape>> scrapes) {
         return known.size() > 1
                 && known.getLast() > at.minus(LOOKBACK).toEpochMilli()
                 && (known.stream().anyMatch(time -> known.contains(time + INTERVAL_MILLIS))
-                        || lacking.stream()
-                                .anyMatch(time -> time > known.getLast() && time < overdue));
+                        || (at.toEpochMilli() - known.getLast() > shortestGap(known)
+                                && lacking.stream()
+                                        .anyMatch(
+                                                time -> time > known.getLast() && time < overdue)));
+    }
+
+    private static long shortestGap(List<Long> times) {
+        return IntStream.range(1, times.size())
+                .mapToLong(i -> times.get(i) - times.get(i - 1))
+                .min()
+                .orElseThrow();
     }
 
     @Override

@@ -5,6 +5,9 @@ import java.time.Instant;
 
 /// A period in which something was wrong, and what that excuses.
 record Disturbance(Kind kind, String subject, Instant from, Instant to) {
+    /// From a heal until the members have noticed it, and exchanged what they have.
+    private static final Duration REJOIN = Duration.ofSeconds(5);
+
     /// What was wrong.
     enum Kind {
         LAG(Duration.ofSeconds(60)),
@@ -37,7 +40,7 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
     boolean withholds(SimSender.Accepted request, String member, Instant time) {
         return kind == Kind.PARTITION
                 && request.at().isAfter(from)
-                && time.isBefore(to)
+                && time.isBefore(to.plus(REJOIN))
                 && subject.equals(member) != subject.equals(request.member());
     }
 
@@ -50,7 +53,7 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
                     sender.equals(subject)
                             && Duration.between(from, arrived).abs().toMillis() < 500;
             case PARTITION ->
-                    arrived.isAfter(from.minusSeconds(1)) && arrived.isBefore(to.plusSeconds(5));
+                    arrived.isAfter(from.minusSeconds(1)) && arrived.isBefore(to.plus(REJOIN));
         };
     }
 }

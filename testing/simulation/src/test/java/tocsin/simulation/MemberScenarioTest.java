@@ -55,13 +55,16 @@ final class MemberScenarioTest {
                     LAG             |     47 | an extra page inhibits an incident
                     LAG             |    120 | an extra page mutes a resolution
                     LAG             |    123 | an extra page mutes a resolution
+                    LAG             |  29050 | a log entry arrives before its alert
                     LAG             | 520188 | a second extra page mutes that resolution again
+                    CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
                     CRASHES_AND_LAG |   2001 | a series with one sample stalls
                     CRASHES_AND_LAG |   2008 | a member stops after it finds a held incident
                     CRASHES_AND_LAG |   7144 | a former owner's version gives a start
                     CRASHES_AND_LAG | 220156 | a hidden incident's end closes an earlier page
                     CRASHES_AND_LAG | 225002 | a member crashes just after it withdraws an inhibitor
+                    CRASHES_AND_LAG | 228196 | a hold joins two incidents of an inhibitor
                     PARTITION       |      2 | an incident lies wholly in a backlog
                     PARTITION       |     77 | both sides resolve an incident
                     PARTITION       |     83 | a group moves during a rewind
@@ -93,6 +96,9 @@ final class MemberScenarioTest {
                     PARTITION       |  11105 | a member that is cut off skips the end of an alert
                     PARTITION       |  13168 | an extra page reopens a notified incident
                     PARTITION       |  13179 | an alert's state reaches a member before its ledger
+                    PARTITION       | 328191 | a wrong hold ends before the rewind
+                    PARTITION       | 329137 | a minority gets every second sample of a subquery
+                    PARTITION       | 329245 | a minority gets every third sample
                     LOST_DISK       |      9 | a disk is lost just after an evaluation
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
                     STARVATION      |      7 | a short stall splits a scrape
@@ -106,21 +112,6 @@ final class MemberScenarioTest {
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
         assertPasses(seed, faults);
-    }
-
-    /// These seeds fail, and their causes are not known.
-    @ParameterizedTest
-    @CsvSource({
-        "PARTITION, 328191, MISSED_PAGE",
-        "CRASHES_AND_LAG, 228196, MISSED_PAGE",
-        "PARTITION, 329137, EARLY_RESOLUTION",
-        "PARTITION, 329245, EARLY_RESOLUTION",
-        "CRASHES, 129313, INHIBITED_PAGE",
-        "LAG, 29050, DUPLICATE"
-    })
-    @Tag("soak")
-    void knownFailuresAreAsListed(Faults faults, long seed, Judge.Kind kind) {
-        assertThat(MemberScenario.run(seed, faults).kinds()).containsExactly(kind);
     }
 
     @ParameterizedTest
