@@ -889,6 +889,30 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
+    /// Each side of a partition has its own start for the source, and the later one is stored.
+    @Test
+    void anExtraPageThatTheOtherSideHasReplacedHidesNoIncident() {
+        Member a = start("a");
+        Member b = start("b");
+        world.network.cutOff("b", true);
+        send(b, firing("Site", 0));
+        advanceTo(50);
+        send(b, firing("Host", 50));
+        advanceTo(150);
+        send(b, ended("Host", 50, 150));
+        advanceTo(180);
+        send(a, firing("Site", 180));
+        world.network.cutOff("b", false);
+        advanceTo(200);
+
+        Alert withdrawn = firing("Site", 0).endingAt(at(0).plusMillis(1));
+        a.pipeline.rewound(List.of(withdrawn, firing("Site", 180).endingAt(Instant.MAX)));
+        send(a, firing("Site", 0));
+        world.advance(90);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
+    }
+
     @Test
     void aRestartDoesNotForgetWhichRoutesLackAnIncident() {
         Member a = start("a");

@@ -115,7 +115,8 @@ final class HiddenIncidents {
         Optional<Instant> wronglyHeld = parts.holds().firstWrongGap(incidents);
         wronglyHeld.ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
         if (wronglyHeld.isPresent() || parts.holds().isSource(last.labels())) {
-            Optional<Lifetime> source = firingSource(last);
+            Optional<Lifetime> source =
+                    firingSource(last).map(stored -> sinceExtraPages(stored, incidents));
             List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
             var before = new LinkedHashSet<>(withoutGaps(known));
             parts.holds()
@@ -126,6 +127,16 @@ final class HiddenIncidents {
             withoutGaps(known).forEach(before::remove);
             before.forEach(parts.rechecks()::doubt);
         }
+    }
+
+    /// After a partition, the store has lost a page of one side if the other's began later.
+    private static Lifetime sinceExtraPages(Lifetime stored, List<Alert> incidents) {
+        Instant start =
+                incidents.stream()
+                        .filter(each -> !each.startsAt().plusMillis(1).isBefore(each.endsAt()))
+                        .map(Alert::startsAt)
+                        .reduce(stored.start(), Instants::earlier);
+        return new Lifetime(stored.labels(), start, stored.end());
     }
 
     private List<Lifetime> withoutGaps(List<Lifetime> occurrences) {

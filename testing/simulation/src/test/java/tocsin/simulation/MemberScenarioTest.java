@@ -99,6 +99,7 @@ final class MemberScenarioTest {
                     PARTITION       | 328191 | a wrong hold ends before the rewind
                     PARTITION       | 329137 | a minority gets every second sample of a subquery
                     PARTITION       | 329245 | a minority gets every third sample
+                    PARTITION       | 331036 | the sides' extra pages inhibit from different starts
                     LOST_DISK       |      9 | a disk is lost just after an evaluation
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
                     STARVATION      |      7 | a short stall splits a scrape

@@ -83,7 +83,7 @@ final class Comparison {
     }
 
     /// Announces when an alert has really fired, since a hold can join its incidents. A page that
-    /// was resolved before the rewind may have been extra too.
+    /// began outside them was extra, and is announced as an incident of a millisecond.
     private void announce(RuleAlert alert, Instant from) {
         List<LedgerEntry> entries = ledger.of(rule.key(), alert.labels().fingerprint());
         var incidents = new ArrayList<>(ended(alert, entries));
@@ -92,9 +92,10 @@ final class Comparison {
         }
         for (LedgerEntry entry : entries) {
             var start = new Span(entry.start(), entry.withdrawnEnd());
-            if (entry.status() instanceof LedgerEntry.Closed closed
-                    && closed.end().isAfter(from)
-                    && incidents.stream().noneMatch(start::overlaps)) {
+            boolean endedBefore =
+                    entry.status() instanceof LedgerEntry.Closed closed
+                            && !closed.end().isAfter(from);
+            if (!endedBefore && incidents.stream().noneMatch(start::overlaps)) {
                 incidents.add(start);
             }
         }
