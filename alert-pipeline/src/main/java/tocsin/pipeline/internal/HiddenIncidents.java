@@ -76,9 +76,8 @@ final class HiddenIncidents {
     /// Call it whenever an expiry is noticed, and before a group flushes it. That can be long after
     /// it happened, and only the record shows that the log may have forgotten it since.
     void expired(Alert ended) {
-        var time = new Period(ended.startsAt(), ended.endsAt());
         if (takesPartInInhibition(ended)
-                && !parts.unnotified().of(ended.fingerprint()).covers(time)) {
+                && !parts.unnotified().of(ended.fingerprint()).covers(Period.of(ended))) {
             parts.unnotified().keep(ended, routesThatLack(ended));
         }
     }
@@ -217,7 +216,7 @@ final class HiddenIncidents {
     private List<Occurrence> unnotified(Alert stored, Predicate<Period> selected) {
         Occurrences known = parts.unnotified().of(stored.fingerprint());
         if (!stored.isResolved(parts.loop().now())) {
-            var time = new Period(stored.startsAt(), soFar(stored).endsAt());
+            Period time = Period.of(soFar(stored));
             if (selected.test(time)) {
                 known = known.with(new Occurrence(time, Set.copyOf(unaware(stored))));
             }

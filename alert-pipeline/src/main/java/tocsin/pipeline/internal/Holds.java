@@ -115,8 +115,7 @@ public final class Holds {
 
     /// The start of the first gap in which one of these incidents of an alert fired after all.
     Optional<Instant> firstWrongGap(List<Alert> incidents) {
-        List<Period> fired =
-                incidents.stream().map(each -> new Period(each.startsAt(), each.endsAt())).toList();
+        List<Period> fired = incidents.stream().map(Period::of).toList();
         return gapsOf(incidents.getLast().labels()).stream()
                 .filter(gap -> fired.stream().anyMatch(gap::overlaps))
                 .map(Period::start)

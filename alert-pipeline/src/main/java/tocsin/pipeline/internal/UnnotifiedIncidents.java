@@ -66,7 +66,7 @@ public final class UnnotifiedIncidents {
     /// Likewise, even if every route gets it. The past yields memory to current alerts.
     void keep(Alert incident, Set<String> unnotified) {
         Occurrences known = of(incident.fingerprint());
-        var added = new Occurrence(new Period(incident.startsAt(), incident.endsAt()), unnotified);
+        var added = new Occurrence(Period.of(incident), unnotified);
         if (known.sent().isEmpty()
                 ? memory.fits(OWNER, ENTRY_BYTES, Admission.LARGE_RULE)
                 : !known.sent().contains(added)) {
