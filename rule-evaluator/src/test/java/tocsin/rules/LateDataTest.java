@@ -367,10 +367,43 @@ class LateDataTest {
         assertThat(Duration.between(page.end, page.resolved).toSeconds()).isEqualTo(300);
     }
 
+    /// The samples of the gap could only have ended it sooner.
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{alert: Silent, expr: 'absent_over_time(load[1m])'}",
+                "absent_over_time(load[1m])",
+                "(absent_over_time(load[1m])) == 1",
+                "absent_over_time(load[1m]) or absent_over_time(load[2m])"
+            })
+    void anAlertOnAnEmptyWindowResolvesWithTheFirstSample(String expression) {
+        cluster.scrape(LOAD, _ -> 1, outage(120, 300));
+        passUntil(15);
+        load("{alert: Silent, expr: '" + expression + "'}");
+        passUntil(400);
+        assertThat(cluster.pager.pages())
+                .extracting(page -> time(page.resolved))
+                .containsExactly("300");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{alert: Up, expr: 'absent_over_time(old[1m]) unless absent_over_time(load[1m])'}",
+                "{record: gone, expr: 'absent_over_time(load[1m])'}, {alert: Up, expr:"
+                        + " 'absent_over_time(gone[10s])'}"
+            })
+    void anAlertThatAnEmptyWindowEndsIsHeld(String rules) {
+        cluster.scrape(LOAD, _ -> 1, stall(120, 300));
+        passUntil(15);
+        load(rules);
+        passUntil(400);
+        assertThat(pages()).containsExactly("15-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{alert: Silent, expr: 'absent(count_over_time(load[1m]))'}",
                 "{record: seen, expr: 'count_over_time(load[1m])'}, {alert: Silent, expr:"
                         + " absent(seen)}"
             })

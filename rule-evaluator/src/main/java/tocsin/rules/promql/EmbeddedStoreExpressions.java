@@ -129,6 +129,11 @@ public final class EmbeddedStoreExpressions implements Expressions {
         }
 
         @Override
+        public boolean reportsAbsence() {
+            return Selectors.reportsAbsence(query.prepared().expr());
+        }
+
+        @Override
         public Optional<Duration> embeddedStoreReach() {
             return reads.stream()
                     .map(read -> Duration.ofMillis(read.reach()))

@@ -3,6 +3,7 @@ package tocsin.rules.promql;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Durations;
 import tocsin.promql.ast.Expr;
+import tocsin.promql.ast.Operator;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,22 @@ public final class Selectors {
     /// the order of [#of].
     public static List<Duration> reaches(Expr expr) {
         return reads(expr).stream().map(read -> Duration.ofMillis(read.reach())).toList();
+    }
+
+    /// Whether more samples can only remove series from the result.
+    static boolean reportsAbsence(Expr expr) {
+        return switch (expr) {
+            case Expr.NumberLiteral _ -> true;
+            case Expr.Parenthesized outer -> reportsAbsence(outer.inner());
+            case Expr.Binary binary ->
+                    binary.operator() != Operator.UNLESS
+                            && reportsAbsence(binary.left())
+                            && reportsAbsence(binary.right());
+            case Expr.Call call ->
+                    call.function().name().equals("absent_over_time")
+                            && call.arguments().getFirst() instanceof Expr.MatrixSelector;
+            default -> false;
+        };
     }
 
     static List<Read> reads(Expr expr) {

@@ -24,6 +24,9 @@ public interface PushedExpression extends Expression {
     /// What each of its selectors reads.
     List<Read> reads();
 
+    /// Whether more samples of its selectors can only remove series from its result.
+    boolean reportsAbsence();
+
     /// A selector, which reads from `reach` to `offset` milliseconds before the evaluation time.
     ///
     /// @param matchers empty if it may read any series

@@ -109,13 +109,19 @@ public final class RuleIndex {
                 .toList();
     }
 
-    /// The selectors of a rule, and of the recording rules that it reads directly or indirectly.
+    /// The selectors whose missing samples could keep a rule's alerts firing: its own, unless it
+    /// reports absence, and those of the recording rules that it reads directly or indirectly.
     public List<Source> sources(Rule rule) {
         return sources.computeIfAbsent(
                 rule.key(),
                 key -> {
                     var found = new ArrayList<Source>();
-                    get(key).ifPresent(entry -> addSources(rule, entry, 0, new HashSet<>(), found));
+                    get(key).ifPresent(entry -> {
+                        addSources(rule, entry, 0, new HashSet<>(), found);
+                        found.removeIf(source ->
+                                source.expression().equals(entry.expression())
+                                        && source.expression().reportsAbsence());
+                    });
                     return List.copyOf(found);
                 });
     }
