@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.promql.value.StaleMarker;
 import tocsin.rules.Pager.Page;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.SampleSink.Sample;
@@ -856,6 +857,30 @@ class LateDataTest {
                 .flatExtracting(each -> each.alerts().values())
                 .extracting(state -> time(state.activeAt()))
                 .containsExactly("195", "195", "195");
+    }
+
+    @Test
+    void aTakeoverRemovesWhatASecondOwnerWroteForTheLastEvaluation() {
+        cluster.scrape(LOAD, _ -> 1, PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        Map<String, TestCluster.Member> members = startPeers();
+        passUntil(100);
+        String owner = member.owners().getFirst();
+        Labels real =
+                LOAD.with("__name__", "ALERTS")
+                        .with("alertname", "High")
+                        .with("alertstate", "firing");
+        Labels extra = real.with("host", "other");
+        long last = cluster.store(owner).contents().get(real).lastKey();
+        members.keySet().forEach(name -> cluster.store(name).append(new Sample(extra, last, 1)));
+
+        members.get(owner).coverage = SampleCoverage.NONE;
+        passUntil(130);
+
+        assertThat(member.owners()).doesNotContain(owner);
+        assertThat(members.keySet())
+                .map(name -> cluster.store(name).contents().get(extra).get(last))
+                .allMatch(StaleMarker::is);
     }
 
     @Test

@@ -107,6 +107,7 @@ final class MemberScenarioTest {
                     STARVATION      |   2009 | a member is paused before it logs a delivery
                     STARVATION      |  11010 | a starved member delays one sample of a scrape
                     STARVATION      | 320206 | an extra page is withdrawn before an evaluation
+                    STARVATION      |1134554 | two members run the last evaluation before a takeover
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
                     CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
                     """)

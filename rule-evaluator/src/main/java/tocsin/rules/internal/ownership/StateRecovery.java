@@ -81,10 +81,14 @@ public final class StateRecovery {
         return lastEvaluator(key).filter(member -> members.status(member).isEmpty()).isPresent();
     }
 
-    /// Whether the member that ran the last evaluation has gone.
-    public boolean wasEvaluatedByLostMember() {
+    /// Whether only a fault explains that this member takes the group from its last evaluator. The
+    /// other reason is that it is the first to load a change.
+    public boolean followsFault() {
+        boolean unchanged = lastEvaluation().isAfter(members.changedAt(group.key()));
         return lastEvaluator(stateKey())
-                .filter(member -> !members.live().contains(member))
+                .filter(member ->
+                        !members.live().contains(member)
+                                || (unchanged && !member.equals(context.self())))
                 .isPresent();
     }
 

@@ -248,9 +248,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
-        // The last results of a failed owner may be on its disk only.
-        boolean lacksResults =
-                recovery.wasSkipped() || (!handedOver && recovery.wasEvaluatedByLostMember());
+        // The last results of a failed owner may be on its disk only, or beside those of a rival.
+        boolean lacksResults = recovery.wasSkipped() || (!handedOver && recovery.followsFault());
         // A changed group goes to whichever member loads it first, while its owner keeps sending.
         Instant followedThrough = knowsSeries && !lacksResults ? restoredTo : Instant.MIN;
         Instant storedThrough = handedOver ? recovery.lastEvaluation() : followedThrough;
