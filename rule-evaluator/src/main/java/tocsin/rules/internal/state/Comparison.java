@@ -174,7 +174,9 @@ final class Comparison {
         return switch (entry.status()) {
             case LedgerEntry.Open _ -> RuleAlerts.isFiring(alert);
             case LedgerEntry.Held _ -> false;
-            case LedgerEntry.Closed _ -> alert.state().orElse(null) instanceof AlertState.Resolved;
+            case LedgerEntry.Closed _ ->
+                    alert.state().orElse(null) instanceof AlertState.Resolved over
+                            && entry.overlaps(new Span(over.firedAt(), over.resolvedAt()));
         };
     }
 
