@@ -745,6 +745,29 @@ final class MissedIncidentsTest {
     }
 
     @Test
+    void anAlertIsNotJudgedByTheTimeBetweenItsIncidents() {
+        Member a = holdHostWhileSitePauses();
+
+        foundLate(a, "Host", 10);
+        world.advance(1);
+        send(a, firing("Host", 10));
+        world.advance(30);
+
+        assertThat(pagesOf("Host")).isEmpty();
+    }
+
+    @Test
+    void anAlertThatWentOnUninhibitedWhileItWasHeldIsNotified() {
+        Member a = holdHostWhileSitePauses();
+
+        a.pipeline.rewound(List.of(firing("Host", 10)));
+        send(a, firing("Host", 10));
+        world.advance(30);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 10");
+    }
+
+    @Test
     void aRouteThatMutedAllOfAnIncidentStillDoes() {
         route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
         Member a = start("a");
@@ -1311,6 +1334,21 @@ final class MissedIncidentsTest {
         advanceTo(360);
 
         assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 100-250");
+    }
+
+    private Member holdHostWhileSitePauses() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(10);
+        send(a, firing("Host", 10));
+        advanceTo(40);
+        hold(a, "Host", 10, 40);
+        advanceTo(60);
+        send(a, ended("Site", 0, 60));
+        advanceTo(120);
+        send(a, firing("Site", 120));
+        advanceTo(150);
+        return a;
     }
 
     private void resolveHostWhileSiteFires(Member ofHost, Member ofSite) {

@@ -290,7 +290,7 @@ class LateDataTest {
         cluster.sent.clear();
         passUntil(194);
         assertThat(cluster.sent).extracting(alert -> time(alert.startsAt())).containsExactly("0");
-        assertThat(cluster.foundLate).hasSize(backlog ? 1 : 0);
+        assertThat(cluster.rewound).hasSize(backlog ? 1 : 0);
     }
 
     @Test

@@ -26,6 +26,10 @@ final class EndedAlerts {
         static Lifetime of(Alert alert) {
             return new Lifetime(alert.labels(), alert.startsAt(), alert.endsAt());
         }
+
+        Period time() {
+            return new Period(start, end);
+        }
     }
 
     /// Remembers an alert if it has ended.

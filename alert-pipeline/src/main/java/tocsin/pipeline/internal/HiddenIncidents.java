@@ -221,7 +221,17 @@ final class HiddenIncidents {
                 known = known.with(new Occurrence(time, Set.copyOf(unaware(stored))));
             }
         }
-        return known.unnotified().stream().filter(each -> selected.test(each.time())).toList();
+        return known.unnotified().stream()
+                .flatMap(each -> withoutGaps(stored, each))
+                .filter(each -> selected.test(each.time()))
+                .toList();
+    }
+
+    /// An alert would not have been notified between the incidents that a hold has joined.
+    private Stream<Occurrence> withoutGaps(Alert alert, Occurrence joined) {
+        var whole = new Lifetime(alert.labels(), joined.time().start(), joined.time().end());
+        return parts.holds().withoutGaps(whole).stream()
+                .map(part -> new Occurrence(part.time(), joined.unnotified()));
     }
 
     /// The routes that would not have notified an incident, and those that already have.

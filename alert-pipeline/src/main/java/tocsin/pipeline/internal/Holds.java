@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The alerts of rules that are stored as firing only because their resolution is held. Such an
 /// alert inhibits nothing, and goes to no receiver that has not got it yet, so a wrong guess about
@@ -113,10 +114,13 @@ public final class Holds {
         var _ = map.put(version.fingerprint(), new Hold(end, updatedAt, clock.instant(), newest));
     }
 
-    /// The start of the first gap in which one of these incidents of an alert fired after all.
+    /// The start of the first gap or hold in which one of an alert's incidents fired after all.
     Optional<Instant> firstWrongGap(List<Alert> incidents) {
         List<Period> fired = incidents.stream().map(Period::of).toList();
-        return gapsOf(incidents.getLast().labels()).stream()
+        Alert last = incidents.getLast();
+        Optional<Period> held =
+                of(last.labels()).flatMap(Hold::end).map(end -> new Period(end, Instant.MAX));
+        return Stream.concat(gapsOf(last.labels()).stream(), held.stream())
                 .filter(gap -> fired.stream().anyMatch(gap::overlaps))
                 .map(Period::start)
                 .findFirst();

@@ -69,10 +69,9 @@ public final class Rechecks {
 
     /// Has the incidents checked that a source may have inhibited without firing.
     void doubt(Lifetime source) {
-        var time = new Period(source.start(), source.end());
         add(
                 source.labels().fingerprint(),
-                new Recheck(source.labels(), List.of(time), Instant.MAX, loop.now()));
+                new Recheck(source.labels(), List.of(source.time()), Instant.MAX, loop.now()));
     }
 
     /// Has an alert's incidents judged that last beyond a time.

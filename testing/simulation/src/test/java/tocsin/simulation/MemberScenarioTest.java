@@ -58,6 +58,7 @@ final class MemberScenarioTest {
                     LAG             |  29050 | a log entry arrives before its alert
                     LAG             | 520188 | a second extra page mutes that resolution again
                     CRASHES         | 129313 | an inhibitor fires again before a restart
+                    CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
                     CRASHES_AND_LAG |   2001 | a series with one sample stalls
                     CRASHES_AND_LAG |   2008 | a member stops after it finds a held incident
@@ -100,6 +101,7 @@ final class MemberScenarioTest {
                     PARTITION       | 329137 | a minority gets every second sample of a subquery
                     PARTITION       | 329245 | a minority gets every third sample
                     PARTITION       | 331036 | the sides' extra pages inhibit from different starts
+                    PARTITION       | 936061 | a minority continues an incident that was resolved
                     LOST_DISK       |      9 | a disk is lost just after an evaluation
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
                     STARVATION      |      7 | a short stall splits a scrape

@@ -9,7 +9,7 @@ import java.time.Instant;
 ///
 /// @param id the start with which it was first sent
 /// @param start its start, which a rewind can move back
-/// @param openedAt when it was first sent, or a backlog showed that it went on during a hold
+/// @param openedAt when it was first sent
 /// @param fromBacklog whether a rewind found it
 /// @param updatedAt the update time of the message that gave it its status
 public record LedgerEntry(
@@ -38,10 +38,6 @@ public record LedgerEntry(
 
     public LedgerEntry with(Status next, Instant at) {
         return new LedgerEntry(id, start, openedAt, fromBacklog, next, at);
-    }
-
-    public LedgerEntry resumedAt(Instant now) {
-        return new LedgerEntry(id, start, now, fromBacklog, status, updatedAt);
     }
 
     public LedgerEntry startingAt(Instant earlier) {

@@ -233,9 +233,6 @@ final class Sender {
     /// judges a late alert in memory, so a new owner asks for that again.
     private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
         LedgerEntry known = withStart(entry, foldStart);
-        if (wentOnWhileHeld(entry, status)) {
-            known = known.resumedAt(situation.now());
-        }
         Kind kind =
                 !known.equals(entry) || (wasSentLate(entry) && isUnconfirmed(entry.updatedAt()))
                         ? Kind.FOUND_LATE
@@ -247,12 +244,6 @@ final class Sender {
         } else {
             change(kind, known, status);
         }
-    }
-
-    private boolean wentOnWhileHeld(LedgerEntry entry, Status next) {
-        return (situation.occasion() == Occasion.REWIND || input == Input.SUPERSEDED)
-                && entry.status() instanceof Held held
-                && !(next instanceof Held still && !still.end().isAfter(held.end()));
     }
 
     private LedgerEntry withStart(LedgerEntry entry, Instant foldStart) {

@@ -230,32 +230,6 @@ class SenderTest {
                                 : new LedgerEntry.Held(at(30), at(until)));
     }
 
-    /// A flush during the hold left it out, and it may end before the next one.
-    @ParameterizedTest
-    @CsvSource({"REWIND, MISSED", "EVALUATION, RESOLVED"})
-    void anIncidentThatWentOnWhileItWasHeldIsSentWhole(
-            Sender.Occasion resumedBy, Sender.Kind kind) {
-        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(at(50), at(110)), at(10));
-        var firing = new AlertState.Firing(at(10), at(10), Optional.empty());
-        LedgerEntry resumed =
-                Sender.decide(
-                                new Sender.Fold(Optional.of(firing), List.of()),
-                                List.of(held),
-                                Sender.Input.COMPLETE,
-                                at100(resumedBy))
-                        .getFirst()
-                        .entry();
-        assertThat(
-                        Sender.decide(
-                                new Sender.Fold(
-                                        Optional.empty(), List.of(new Span(at(10), at(100)))),
-                                List.of(resumed),
-                                Sender.Input.COMPLETE,
-                                at100(Sender.Occasion.EVALUATION)))
-                .extracting(Sender.Message::kind)
-                .containsExactly(kind);
-    }
-
     /// The page began at 70. The samples that are still missing may confirm it.
     @ParameterizedTest
     @CsvSource({
@@ -295,7 +269,7 @@ class SenderTest {
                         : new Sender.Fold(Optional.empty(), List.of(new Span(at(10), at(50))));
         LedgerEntry.Status status =
                 fires ? new LedgerEntry.Open() : new LedgerEntry.Held(at(50), at(110));
-        var sent = LedgerEntry.of(at(10), status, at(updatedAt)).resumedAt(at(openedAt));
+        var sent = new LedgerEntry(at(10), at(10), at(openedAt), false, status, at(updatedAt));
         var situation = at100(Sender.Occasion.EVALUATION, false, Optional.empty(), at(80));
 
         assertThat(Sender.decide(fold, List.of(sent), Sender.Input.OVERDUE, situation))
