@@ -860,6 +860,23 @@ class LateDataTest {
     }
 
     @Test
+    void aPeersResultsThatAreAheadOfTheEvaluationsAreCorrectedToo() {
+        cluster.scrape(LOAD, _ -> 1, second -> second + 5);
+        load("{record: copy, expr: load}");
+        passUntil(100);
+        Labels copy = LOAD.with("__name__", "copy");
+        long last = cluster.store("a").contents().get(copy).lastKey();
+        long next = last + 15_000;
+        cluster.loop.advance(Duration.between(cluster.loop.now(), Instant.ofEpochMilli(next + 1)));
+
+        cluster.store("a").fromPeer(new Sample(copy, last, 7), false);
+        cluster.store("a").fromPeer(new Sample(copy, next, 7), false);
+        passUntil(160);
+
+        assertThat(cluster.store("a").contents().get(copy).values()).containsOnly(1.0);
+    }
+
+    @Test
     void aTakeoverRemovesWhatASecondOwnerWroteForTheLastEvaluation() {
         cluster.scrape(LOAD, _ -> 1, PUNCTUAL);
         load("{alert: High, expr: load == 1}");

@@ -31,10 +31,15 @@ import java.util.stream.Stream;
 /// not leave, so no team waits for another's rewind. Confined to the rules loop.
 final class RewindQueue {
     private final Map<String, GroupScheduler> groups;
+    private final EventLoop loop;
     private final Consumer<Optional<Scope>> onMarked;
     private final Map<Optional<Scope>, Marks> lanes = new LinkedHashMap<>();
     private RuleIndex index = new RuleIndex(List.of());
     private final Map<String, List<RuleIndex.Reader>> readersInOtherGroups = new HashMap<>();
+
+    /// When a peer's late results of a rule last arrived. If its settle time is shorter, they
+    /// include times that are still to be evaluated here, and would stand in for those results.
+    private final Map<String, Instant> foreignThrough = new HashMap<>();
 
     /// Marks of alerting rules that another member owns, in case it fails before it has acted on
     /// the same samples.
@@ -64,6 +69,7 @@ final class RewindQueue {
         // What a member copies before it becomes a candidate must be forgotten by the hand-over.
         this.newStandby = new RecentMarks(loop, timing.handOverDelay().dividedBy(2));
         this.groups = groups;
+        this.loop = loop;
         this.onMarked = onMarked;
     }
 
@@ -74,6 +80,7 @@ final class RewindQueue {
     void rulesLoaded() {
         index = new RuleIndex(groups.values().stream().map(GroupScheduler::group).toList());
         readersInOtherGroups.clear();
+        foreignThrough.keySet().removeIf(key -> index.get(key).isEmpty());
     }
 
     /// Marks the rules that have read, or written, the times of late samples.
@@ -91,7 +98,10 @@ final class RewindQueue {
             if (matters.test(writer)) {
                 range(series, writer.rule(), List.of())
                         .filter(range -> !wasHandedOver(writer, range))
-                        .ifPresent(range -> mark(writer, range.oldest(), range.newest()));
+                        .ifPresent(range -> {
+                            mark(writer, range.oldest(), range.newest());
+                            foreignThrough.put(writer.rule().key(), loop.now());
+                        });
             }
         }
     }
@@ -121,8 +131,14 @@ final class RewindQueue {
         return Optional.ofNullable(all);
     }
 
-    /// Marks the rules of other groups that ran before a group had written these results.
+    /// Marks the rules of other groups that ran before a group had written these results, and its
+    /// own that a peer's results may have preceded.
     void recorded(RuleGroup group, Instant slot) {
+        for (Rule rule : group.rules()) {
+            if (!slot.isAfter(foreignThrough.getOrDefault(rule.key(), Instant.MIN))) {
+                mark(rule.key(), slot);
+            }
+        }
         var range = new Range(group.sampleMillis(slot), group.sampleMillis(slot));
         readersInOtherGroups
                 .computeIfAbsent(
