@@ -111,6 +111,7 @@ final class MemberScenarioTest {
                     STARVATION      |  11010 | a starved member delays one sample of a scrape
                     STARVATION      | 320206 | an extra page is withdrawn before an evaluation
                     STARVATION      |1134554 | two members run the last evaluation before a takeover
+                    STARVATION      |1139261 | a recorded series misses a sample before a rewind
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
                     CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
                     """)

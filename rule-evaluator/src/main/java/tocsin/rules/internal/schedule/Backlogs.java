@@ -44,6 +44,9 @@ final class Backlogs {
     /// Late samples that arrived before this time have been reported, unless they are no backlog's.
     private volatile long sweptAt = Long.MIN_VALUE;
 
+    /// When a fault of a member explains the late samples that arrive, so that they are no jitter.
+    private volatile Range disturbed = new Range(Long.MIN_VALUE, Long.MIN_VALUE);
+
     /// The timestamps of late samples.
     record Range(long oldest, long newest) {
         Range with(Range other) {
@@ -137,6 +140,14 @@ final class Backlogs {
                 dueSince.accumulateAndGet(unreportedSince, Math::min);
                 report(series, Long.MIN_VALUE);
             }
+            if (now <= disturbed.newest() && hasCaughtUp()) {
+                report(series, disturbed.oldest());
+            }
+        }
+
+        /// Like [#isCurrent], for a run that may be too short to show an interval.
+        boolean hasCaughtUp() {
+            return isCurrent(timing.currentAge().toMillis());
         }
 
         void report(Labels series, long arrivedSince) {
@@ -212,10 +223,11 @@ final class Backlogs {
         }
     }
 
-    /// Reports the series that have been late since a time and are current again, however little
-    /// they were late. After a fault of a member, that is no jitter.
-    void sweepAfterFault(long since) {
-        report(since, run -> run.isCurrent(run.interval()));
+    /// Reports the series that are late between two times as soon as they are current again,
+    /// however little they were late. Around a fault of a member, that is no jitter.
+    void disturbed(long from, long until) {
+        disturbed = new Range(from, until);
+        report(from, Run::hasCaughtUp);
     }
 
     /// @param selected applies to the runs that go on. One that has ended is current

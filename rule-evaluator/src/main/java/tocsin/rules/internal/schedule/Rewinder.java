@@ -290,11 +290,11 @@ final class Rewinder implements LateSamples {
 
     private void onMembersChanged() {
         isolation.update();
-        long since = loop.now().minus(context.timing().senderSilence()).toEpochMilli();
-        // The second sweep finds what arrived late while the settle time was adapting.
-        for (Duration wait : List.of(timing.rejoinWait(), timing.currentAge())) {
-            loop.after(wait, () -> arrivals.backlogs().sweepAfterFault(since));
-        }
+        Instant now = loop.now();
+        arrivals.backlogs()
+                .disturbed(
+                        now.minus(context.timing().senderSilence()).toEpochMilli(),
+                        now.plus(timing.currentAge()).toEpochMilli());
     }
 
     private void checkSoon() {

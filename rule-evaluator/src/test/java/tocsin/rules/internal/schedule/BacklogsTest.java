@@ -49,9 +49,21 @@ class BacklogsTest {
         arrive(130, 135);
         assertThat(due).isEmpty();
 
-        backlogs.sweepAfterFault(110_000);
+        backlogs.disturbed(110_000, 165_000);
 
         assertThat(due).contains(new Backlogs.Range(100_000, 100_000));
+    }
+
+    /// An evaluation that came before a later report would resolve alerts without a hold.
+    @Test
+    void soIsOneThatArrivesSoonAfterTheFault() {
+        backlogs.disturbed(50_000, 140_000);
+
+        arrive(100, 117);
+        assertThat(due).containsExactly(new Backlogs.Range(100_000, 100_000));
+
+        arrive(130, 147);
+        assertThat(due).hasSize(1);
     }
 
     @Test
