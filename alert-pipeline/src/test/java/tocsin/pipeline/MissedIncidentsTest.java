@@ -1198,7 +1198,27 @@ final class MissedIncidentsTest {
         world.advance(600);
 
         assertThat(received)
-                .containsExactlyInAnyOrder("chat Disk 0", "Disk 0", "chat Disk 0-90", "Disk 0-90");
+                .containsExactly("chat Disk 0", "chat Disk 0-15", "Disk 0", "Disk 0-90");
+    }
+
+    @Test
+    void soDoesOneWhoseReceiverIsDown() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(100);
+        send(a, ended("Disk", 0, 15));
+
+        receiverIsDown = true;
+        a.pipeline.rewound(List.of(ended("Disk", 0, 90)));
+        world.advance(120);
+        receiverIsDown = false;
+        world.advance(600);
+
+        assertThat(pagesOf("chat")).containsExactly("chat Disk 0", "chat Disk 0-90");
+        assertThat(received).containsSubsequence("Disk 0", "Disk 0-90");
     }
 
     @Test

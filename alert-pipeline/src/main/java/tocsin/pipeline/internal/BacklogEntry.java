@@ -103,6 +103,15 @@ public record BacklogEntry(
         return new BacklogEntry(alert, phase, since, member, skips);
     }
 
+    /// Whether its turn has come, and this is a resolution of the same incident from before that.
+    boolean follows(Alert stored) {
+        return phase == Phase.FIRING
+                && stored.isResolved(stored.updatedAt())
+                && stored.updatedAt().isBefore(since)
+                && stored.startsAt().isBefore(alert.endsAt())
+                && stored.endsAt().isAfter(alert.startsAt());
+    }
+
     BacklogEntry skipping(Map<String, Skip> routes) {
         return new BacklogEntry(alert, phase, since, owner, routes);
     }

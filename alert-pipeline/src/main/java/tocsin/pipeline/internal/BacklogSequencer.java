@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 ///   If no route would have notified it, it is stored as resolved and is done.
 /// - Otherwise it is stored as firing. When that is delivered, it is stored as resolved and is
 ///   done.
-/// - An incident from [HiddenIncidents] that is the stored one starts with that step.
+/// - An incident from [HiddenIncidents] that is the stored one starts with that step, once the
+///   routes that got it have its resolution.
 /// - A waiting alert that still fires is stored when its turn comes. After `maxHold` it is stored
 ///   anyway, and the incidents before it are coalesced.
 ///
@@ -209,17 +210,38 @@ final class BacklogSequencer {
         } else if (same.isEmpty()
                 && stored.filter(alert -> displaces(alert, incident)).isPresent()) {
             coalesce(incident, "a later incident of the alert came first");
-        } else if (same.filter(alert -> !needsRefresh(alert)).isEmpty()) {
-            if (!store(incident, incident.alert().endingAt(now().plus(TIMING.expiry())))) {
-                finish(incident);
-                withhold(incident, Outcome.DROPPED, "an alert limit was reached");
+        } else if (stored.filter(incident::follows).isPresent()) {
+            if (timedOut || !progress.awaitsResolution(incident.alert())) {
+                storeAsFiring(includingOpenRoutes(incident));
             }
+        } else if (same.filter(alert -> !needsRefresh(alert)).isEmpty()) {
+            storeAsFiring(incident);
         } else if ((timedOut || !progress.awaitsFiring(incident))
                 && !progress.wouldBeLost(incident)) {
             store(incident, incident.alert());
             finish(incident);
             table.count(Outcome.NOTIFIED);
         }
+    }
+
+    private void storeAsFiring(BacklogEntry incident) {
+        if (!store(incident, incident.alert().endingAt(now().plus(TIMING.expiry())))) {
+            finish(incident);
+            withhold(incident, Outcome.DROPPED, "an alert limit was reached");
+        }
+    }
+
+    /// A skip would keep the resolution from a receiver that has not accepted it yet.
+    private BacklogEntry includingOpenRoutes(BacklogEntry incident) {
+        var skips = new HashMap<>(incident.skips());
+        parts.routing().get().routes(incident.alert()).stream()
+                .filter(route -> progress.isOpen(incident.alert(), route))
+                .forEach(route -> skips.remove(route.id()));
+        BacklogEntry changed = incident.skipping(skips);
+        if (!changed.equals(incident)) {
+            var _ = table.put(changed);
+        }
+        return changed;
     }
 
     /// Whether another incident was stored since this one's turn came, and must stay.

@@ -212,7 +212,8 @@ public final class BacklogTable {
 
             @Override
             public List<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall) {
-                Optional<BacklogEntry> incident = missed(alert);
+                Optional<BacklogEntry> incident =
+                        missed(alert).filter(each -> !each.follows(alert));
                 if (incident.isEmpty()) {
                     return present.mutedBy(alert, route, nominal, wall);
                 }

@@ -270,9 +270,9 @@ final class HiddenIncidents {
         }
     }
 
-    /// An incident replaces its own stored version at once, so a route that still awaits that
-    /// resolution is not skipped. If a later one is stored, it waits for its turn.
-    private void queue(Alert stored, Period time, Map<String, Skip> judged) {
+    /// An incident replaces its own stored version. If a later one is stored, it waits for its
+    /// turn.
+    private void queue(Alert stored, Period time, Map<String, Skip> skips) {
         Alert incident = withTimes(stored, time);
         // An entry that is done stays so, and a millisecond more gives the incident another.
         while (parts.table().of(incident).isPresent()) {
@@ -280,10 +280,6 @@ final class HiddenIncidents {
                     withTimes(stored, new Period(incident.startsAt().minusMillis(1), time.end()));
         }
         boolean isStored = stored.startsAt().isBefore(time.end());
-        var skips = new HashMap<>(judged);
-        if (isStored) {
-            skips.keySet().retainAll(unaware(stored));
-        }
         var _ =
                 parts.table()
                         .put(
