@@ -157,6 +157,9 @@ public final class Backlog implements AlertStore.Listener {
                                         Alert::labels, LinkedHashMap::new, Collectors.toList()));
         Map<Labels, List<Lifetime>> ended = endedSources.of(byAlert.keySet());
         byAlert.forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
+        if (byAlert.keySet().stream().anyMatch(parts.holds()::isSource)) {
+            hidden.sourcesRewound();
+        }
     }
 
     private Admitted admit(List<Alert> alerts, boolean missed) {

@@ -52,6 +52,10 @@ public final class MutedResolutions {
         }
     }
 
+    boolean isEmpty() {
+        return size == 0;
+    }
+
     /// Whether that happened to this occurrence of an alert.
     boolean contains(LogKey key, Alert ended) {
         Instant sent = byKey.getOrDefault(key, Map.of()).get(ended.fingerprint());
