@@ -1186,13 +1186,7 @@ final class MissedIncidentsTest {
 
     @Test
     void aRouteThatHadGotItStillGetsItsResolution() {
-        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
-        Member a = start("a");
-        send(a, firing("Disk", 0));
-        advanceTo(15);
-        hold(a, "Disk", 0, 15);
-        advanceTo(100);
-        send(a, ended("Disk", 0, 15));
+        Member a = resolveAHeldAlertThatOnlyChatGot();
 
         a.pipeline.rewound(List.of(ended("Disk", 0, 90)));
         world.advance(600);
@@ -1203,13 +1197,7 @@ final class MissedIncidentsTest {
 
     @Test
     void soDoesOneWhoseReceiverIsDown() {
-        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
-        Member a = start("a");
-        send(a, firing("Disk", 0));
-        advanceTo(15);
-        hold(a, "Disk", 0, 15);
-        advanceTo(100);
-        send(a, ended("Disk", 0, 15));
+        Member a = resolveAHeldAlertThatOnlyChatGot();
 
         receiverIsDown = true;
         a.pipeline.rewound(List.of(ended("Disk", 0, 90)));
@@ -1354,6 +1342,17 @@ final class MissedIncidentsTest {
         advanceTo(360);
 
         assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 100-250");
+    }
+
+    private Member resolveAHeldAlertThatOnlyChatGot() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(15);
+        hold(a, "Disk", 0, 15);
+        advanceTo(100);
+        send(a, ended("Disk", 0, 15));
+        return a;
     }
 
     private Member holdHostWhileSitePauses() {
