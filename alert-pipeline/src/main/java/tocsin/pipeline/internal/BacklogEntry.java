@@ -108,8 +108,7 @@ public record BacklogEntry(
         return phase == Phase.FIRING
                 && stored.isResolved(stored.updatedAt())
                 && stored.updatedAt().isBefore(since)
-                && stored.startsAt().isBefore(alert.endsAt())
-                && stored.endsAt().isAfter(alert.startsAt());
+                && Period.of(stored).overlaps(Period.of(alert));
     }
 
     BacklogEntry skipping(Map<String, Skip> routes) {

@@ -133,11 +133,8 @@ final class BacklogSequencer {
         Optional<Alert> stored = stored(waiting);
         Optional<Alert> same =
                 stored.filter(alert -> BacklogEntry.isVersionOf(waiting.alert(), alert));
-        List<Route> open =
-                routes.stream()
-                        .filter(route -> same.isPresent() && progress.isOpen(same.get(), route))
-                        .toList();
-        open.forEach(route -> skips.remove(route.id()));
+        List<String> open = same.map(this::openRoutes).orElse(List.of());
+        open.forEach(skips::remove);
         boolean hasEnded = same.filter(BacklogSequencer::isResolvedBySender).isPresent();
         if (!hasEnded) {
             parts.unnotified().add(waiting.alert(), skips.keySet());
@@ -234,14 +231,20 @@ final class BacklogSequencer {
     /// A skip would keep the resolution from a receiver that has not accepted it yet.
     private BacklogEntry includingOpenRoutes(BacklogEntry incident) {
         var skips = new HashMap<>(incident.skips());
-        parts.routing().get().routes(incident.alert()).stream()
-                .filter(route -> progress.isOpen(incident.alert(), route))
-                .forEach(route -> skips.remove(route.id()));
+        openRoutes(incident.alert()).forEach(skips::remove);
         BacklogEntry changed = incident.skipping(skips);
         if (!changed.equals(incident)) {
             var _ = table.put(changed);
         }
         return changed;
+    }
+
+    /// The IDs of the routes that have notified an alert, and not its resolution.
+    private List<String> openRoutes(Alert alert) {
+        return parts.routing().get().routes(alert).stream()
+                .filter(route -> progress.isOpen(alert, route))
+                .map(Route::id)
+                .toList();
     }
 
     /// Whether another incident was stored since this one's turn came, and must stay.

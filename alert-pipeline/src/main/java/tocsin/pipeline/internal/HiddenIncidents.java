@@ -131,18 +131,21 @@ final class HiddenIncidents {
     /// Checks the resolutions that were muted, once the search for a rewind of sources is done. A
     /// merge keeps one side's record of when a source fired, so a doubt may not cover them.
     void sourcesRewound() {
-        if (!parts.mutedResolutions().isEmpty()) {
-            parts.loop().after(TIMING.sourceWait().multipliedBy(2), this::reopenAll);
-        }
+        parts.loop().after(TIMING.sourceWait().multipliedBy(2), this::reopenMuted);
     }
 
-    private void reopenAll() {
+    private void reopenMuted() {
         Instant now = parts.loop().now();
-        var ended = new ArrayList<Alert>();
-        parts.alerts().forEach(each -> ended.add(each.alert()));
-        ended.removeIf(
-                each -> !each.isResolved(now) || !parts.routing().get().canBeInhibited(each));
-        reopen(ended, past.get());
+        List<Alert> ended =
+                parts.mutedResolutions()
+                        .alerts()
+                        .flatMap(id -> Stream.ofNullable(parts.alerts().get(id)))
+                        .filter(each ->
+                                each.isResolved(now) && parts.routing().get().canBeInhibited(each))
+                        .toList();
+        if (!ended.isEmpty()) {
+            reopen(ended, past.get());
+        }
     }
 
     /// After a partition, the store has lost a page of one side if the other's began later.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Remembers the alerts that an integration has seen firing, and for which the notification log
 /// awaits no resolution, because they were muted. At the limit, the groups that were notified
@@ -52,8 +53,8 @@ public final class MutedResolutions {
         }
     }
 
-    boolean isEmpty() {
-        return size == 0;
+    Stream<Fingerprint> alerts() {
+        return byKey.values().stream().flatMap(muted -> muted.keySet().stream()).distinct();
     }
 
     /// Whether that happened to this occurrence of an alert.
