@@ -45,7 +45,7 @@ final class AlertFilter {
     }
 
     Eligibility eligibility(Alert alert) {
-        if (!open.contains(alert.fingerprint()) && targets.rules().muting().isHeld(alert)) {
+        if (!open.contains(alert.fingerprint()) && isHeld(alert)) {
             return new Eligibility.Excluded();
         }
         boolean wanted = false;
@@ -92,6 +92,15 @@ final class AlertFilter {
             }
         }
         return active;
+    }
+
+    private boolean isHeld(Alert alert) {
+        for (Source source : sources) {
+            if (!targets.rules().muting().isHeld(alert, source.pending().flush().route())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean accepts(Source source, Alert alert) {

@@ -10,12 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /// The mute stages, in Alertmanager's order. The first that mutes an alert is its cause.
 public final class Muting {
     private final List<MuteStage> stages;
-    private final Predicate<Alert> held;
+    private final BiPredicate<Alert, Route> held;
 
     /// Why an alert is muted.
     public enum Cause {
@@ -74,11 +74,11 @@ public final class Muting {
 
     /// Stages in order.
     public Muting(List<MuteStage> stages) {
-        this(stages, _ -> false);
+        this(stages, (_, _) -> false);
     }
 
-    /// Stages in order, and the alerts that go only to the receivers that have got them already.
-    public Muting(List<MuteStage> stages, Predicate<Alert> held) {
+    /// Stages in order, and the alerts that a route sends only where they were sent already.
+    public Muting(List<MuteStage> stages, BiPredicate<Alert, Route> held) {
         this.held = held;
         this.stages = List.copyOf(stages);
     }
@@ -115,7 +115,7 @@ public final class Muting {
         return Optional.empty();
     }
 
-    boolean isHeld(Alert alert) {
-        return held.test(alert);
+    boolean isHeld(Alert alert, Route route) {
+        return held.test(alert, route);
     }
 }

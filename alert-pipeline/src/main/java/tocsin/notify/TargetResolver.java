@@ -127,7 +127,7 @@ final class TargetResolver {
             Alert latest = store.alerts().apply(alert.fingerprint());
             if (!alert.isResolved(now)
                     && (latest == null || !latest.isResolved(now) || latest.isExpired(now))
-                    && !rules.muting().isHeld(alert)
+                    && !rules.muting().isHeld(alert, flush.route())
                     && rules.muting().mutedBy(alert, flush.route(), flush.now(), now).isEmpty()) {
                 ids.add(alert.fingerprint());
             }

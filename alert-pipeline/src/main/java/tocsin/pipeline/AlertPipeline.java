@@ -461,10 +461,10 @@ public final class AlertPipeline {
                                 .map(exemptions::bypassing)
                                 .map(missed::judging)
                                 .toList(),
-                        alert ->
+                        (alert, route) ->
                                 holds.isHeld(alert)
                                         && !missed.isMissed(alert)
-                                        && !exemptions.covers(alert));
+                                        && !exemptions.covers(alert, route));
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 

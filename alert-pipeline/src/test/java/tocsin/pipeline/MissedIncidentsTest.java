@@ -592,6 +592,47 @@ final class MissedIncidentsTest {
     }
 
     @Test
+    void itGoesOnlyToTheRoutesForWhichItFiredLongEnough() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        advanceTo(200);
+
+        foundLate(a, "Disk", 50);
+        hold(a, "Disk", 50, 65);
+        world.advance(60);
+
+        assertThat(received).containsExactly("chat Disk 50");
+    }
+
+    /// It fired on old values from 100 to 200, and was inhibited meanwhile.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAlertIsNotJudgedByATimeThatARewindHasWithdrawn(boolean isHeld) {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(100);
+        send(a, firing("Host", 100));
+        advanceTo(200);
+        if (isHeld) {
+            hold(a, "Host", 100, 200);
+        }
+        advanceTo(210);
+
+        Alert withdrawn = firing("Host", 100).endingAt(at(100).plusMillis(1));
+        a.pipeline.rewound(
+                List.of(ended("Site", 0, 90), firing("Site", 190).endingAt(Instant.MAX)));
+        a.pipeline.rewound(
+                List.of(
+                        withdrawn,
+                        isHeld
+                                ? ended("Host", 195, 200)
+                                : firing("Host", 195).endingAt(Instant.MAX)));
+        world.advance(60);
+
+        assertThat(pagesOf("Host")).isEmpty();
+    }
+
+    @Test
     void aBlipAfterSuchAnIncidentIsHeldAsUsual() {
         Member a = start("a");
         advanceTo(200);

@@ -54,7 +54,8 @@ final class HiddenIncidents {
     /// Call it before a rule's alert is resolved or held. One that has ended before its update time
     /// has inhibited for too long.
     void ends(Alert ended) {
-        firingSource(ended)
+        firedSoFar(ended)
+                .filter(_ -> parts.holds().isSource(ended.labels()))
                 .filter(_ -> ended.endsAt().isBefore(ended.updatedAt()))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .ifPresent(source ->
@@ -111,18 +112,19 @@ final class HiddenIncidents {
         parts.unnotified()
                 .correct(incidents)
                 .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
-        Optional<Instant> wronglyHeld = parts.holds().firstWrongGap(incidents);
-        wronglyHeld.ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
-        if (wronglyHeld.isPresent() || parts.holds().isSource(last.labels())) {
-            Optional<Lifetime> source =
-                    firingSource(last).map(stored -> sinceExtraPages(stored, incidents));
-            List<Lifetime> known = Stream.concat(ended.stream(), source.stream()).toList();
-            var before = new LinkedHashSet<>(withoutGaps(known));
-            parts.holds()
-                    .correct(
-                            source.map(Lifetime::start).orElse(last.startsAt()),
-                            known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
-                            incidents);
+        parts.holds()
+                .firstWrongGap(incidents)
+                .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
+        Optional<Lifetime> open =
+                firedSoFar(last).map(stored -> sinceExtraPages(stored, incidents));
+        List<Lifetime> known = Stream.concat(ended.stream(), open.stream()).toList();
+        var before = new LinkedHashSet<>(withoutGaps(known));
+        parts.holds()
+                .correct(
+                        open.map(Lifetime::start).orElse(last.startsAt()),
+                        known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
+                        incidents);
+        if (parts.holds().isSource(last.labels())) {
             withoutGaps(known).forEach(before::remove);
             before.forEach(parts.rechecks()::doubt);
         }
@@ -152,7 +154,7 @@ final class HiddenIncidents {
     private static Lifetime sinceExtraPages(Lifetime stored, List<Alert> incidents) {
         Instant start =
                 incidents.stream()
-                        .filter(each -> !each.startsAt().plusMillis(1).isBefore(each.endsAt()))
+                        .filter(each -> Period.of(each).isWithdrawn())
                         .map(Alert::startsAt)
                         .reduce(stored.start(), Instants::earlier);
         return new Lifetime(stored.labels(), start, stored.end());
@@ -171,11 +173,9 @@ final class HiddenIncidents {
                         !stored.isResolved(parts.loop().now()) && !parts.table().isMissed(stored));
     }
 
-    /// How long the stored version of an alert has been inhibiting others, if it is open.
-    private Optional<Lifetime> firingSource(Alert alert) {
-        return storedOpen(alert)
-                .filter(stored -> parts.holds().isSource(stored.labels()))
-                .map(stored -> Lifetime.of(soFar(stored)));
+    /// How long the stored version of an alert has been firing, if it is open.
+    private Optional<Lifetime> firedSoFar(Alert alert) {
+        return storedOpen(alert).map(stored -> Lifetime.of(soFar(stored)));
     }
 
     /// Ends an open alert now, or where its hold began. A peer's clock may be ahead.
@@ -243,7 +243,7 @@ final class HiddenIncidents {
         }
         return known.unnotified().stream()
                 .flatMap(each -> withoutGaps(stored, each))
-                .filter(each -> selected.test(each.time()))
+                .filter(each -> !each.time().isWithdrawn() && selected.test(each.time()))
                 .toList();
     }
 

@@ -37,11 +37,11 @@ public final class MuteExemptions {
     }
 
     /// Whether an alert is exempt on any route.
-    public boolean covers(Alert alert) {
+    boolean covers(Alert alert) {
         return of(alert).isPresent();
     }
 
-    boolean covers(Alert alert, Route route) {
+    public boolean covers(Alert alert, Route route) {
         return of(alert).filter(each -> each.routes().contains(route.id())).isPresent();
     }
 

@@ -14,6 +14,11 @@ public record Period(Instant start, Instant end) {
         return start.isBefore(other.end) && other.start.isBefore(end);
     }
 
+    /// Whether it is what a rewind leaves of a page that never fired.
+    boolean isWithdrawn() {
+        return !start.plusMillis(1).isBefore(end);
+    }
+
     boolean contains(Period other) {
         return !other.start.isBefore(start) && !other.end.isAfter(end);
     }
