@@ -953,6 +953,41 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
+    /// The group's next notification removes the alert from the log, so the member that rewinds
+    /// never sees it. The source may also have fired on that member's side.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSideOfAPartitionThatMutedAResolutionSendsIt(boolean firesLater) {
+        Member a = start("a");
+        Member b = start("b");
+        world.network.cutOff("b", true);
+        send(b, firing("Host", 0));
+        advanceTo(60);
+        send(b, firing("Site", 60));
+        advanceTo(100);
+        send(b, ended("Host", 0, 100));
+        advanceTo(200);
+        send(b, firing("Site", 60));
+        advanceTo(400);
+        send(b, ended("Site", 60, 400));
+        Labels other = Labels.of("alertname", "Host", "instance", "2");
+        b.post(new Alert(other, Labels.EMPTY, at(400), at(2000), at(400), "", false));
+        advanceTo(720);
+        if (firesLater) {
+            send(a, firing("Site", 720));
+        }
+        world.network.cutOff("b", false);
+        advanceTo(750);
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 400");
+
+        Alert withdrawn = firing("Site", 60).endingAt(at(60).plusMillis(1));
+        Alert real = firing("Site", 720).endingAt(Instant.MAX);
+        a.pipeline.rewound(firesLater ? List.of(withdrawn, real) : List.of(withdrawn));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).containsOnlyOnce("Host 0", "Host 0-100");
+    }
+
     /// Each side of a partition has its own start for the source, and the later one is stored.
     @Test
     void anExtraPageThatTheOtherSideHasReplacedHidesNoIncident() {

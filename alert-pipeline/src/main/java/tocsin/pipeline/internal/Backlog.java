@@ -124,6 +124,7 @@ public final class Backlog implements AlertStore.Listener {
     public void open() {
         sequencer = new BacklogSequencer(parts, progress);
         parts.rechecks().open(hidden::search);
+        parts.rechecks().afterSourcesRewound(hidden::reopenMuted);
         schedule();
     }
 
@@ -158,7 +159,7 @@ public final class Backlog implements AlertStore.Listener {
         Map<Labels, List<Lifetime>> ended = endedSources.of(byAlert.keySet());
         byAlert.forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
         if (byAlert.keySet().stream().anyMatch(parts.holds()::isSource)) {
-            hidden.sourcesRewound();
+            parts.rechecks().sourcesRewound();
         }
     }
 

@@ -130,13 +130,9 @@ final class HiddenIncidents {
         }
     }
 
-    /// Checks the resolutions that were muted, once the search for a rewind of sources is done. A
-    /// merge keeps one side's record of when a source fired, so a doubt may not cover them.
-    void sourcesRewound() {
-        parts.loop().after(TIMING.sourceWait().multipliedBy(2), this::reopenMuted);
-    }
-
-    private void reopenMuted() {
+    /// Checks all resolutions that this member knows to be muted. After a partition, its peers may
+    /// not know of one, nor of the time in which its source fired.
+    void reopenMuted() {
         Instant now = parts.loop().now();
         List<Alert> ended =
                 parts.mutedResolutions()

@@ -31,6 +31,9 @@ public final class Rechecks {
     private static final long ENTRY_BYTES = 300;
     private static final long PERIOD_BYTES = 100;
 
+    /// An entry for it only says that its member has rewound sources.
+    private static final Fingerprint NO_ALERT = Labels.EMPTY.fingerprint();
+
     private final ReplicatedMap<AlertKey, Recheck> map;
     private final EventLoop loop;
     private final Peers peers;
@@ -77,6 +80,19 @@ public final class Rechecks {
     /// Has an alert's incidents judged that last beyond a time.
     void judge(Fingerprint alert, Instant from) {
         add(alert, new Recheck(Labels.EMPTY, List.of(), from, loop.now()));
+    }
+
+    void sourcesRewound() {
+        add(NO_ALERT, Recheck.done(loop.now()));
+    }
+
+    /// Runs a check on every member in turn, once the search for a rewind of sources is done.
+    void afterSourcesRewound(Runnable check) {
+        map.watch((key, _, after) -> {
+            if (key.alert().equals(NO_ALERT) && after.isPresent()) {
+                loop.after(delay(key.source()).plus(TIMING.sourceWait()), check);
+            }
+        });
     }
 
     private void add(Fingerprint alert, Recheck added) {
