@@ -1318,6 +1318,27 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    /// The alert fires again and ends between two flushes, so the store has only that incident.
+    @Test
+    void soIsOneThatHasJoinedALaterIncident() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(60);
+        send(a, ended("Host", 0, 60));
+        advanceTo(90);
+        send(a, firing("Host", 90));
+        advanceTo(150);
+        send(a, ended("Host", 90, 150));
+        advanceTo(200);
+        send(a, firing("Site", 200));
+        advanceTo(400);
+
+        send(a, ended("Site", 200, 201));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 90-150");
+    }
+
     /// A rewind dates its messages at the last evaluation, which is still the one that fired.
     @Test
     void soIsOneWhoseSourceIsWithdrawnBeforeItsNextEvaluation() {

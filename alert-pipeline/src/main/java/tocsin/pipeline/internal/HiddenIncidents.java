@@ -101,7 +101,7 @@ final class HiddenIncidents {
                 && keys.stream()
                         .noneMatch(key ->
                                 progress.hasGot(key, ended)
-                                        || parts.mutedResolutions().contains(key, ended));
+                                        || parts.mutedResolutions().hasGot(key, ended));
     }
 
     /// Applies the incidents of one alert that a rewind has found, oldest first.
@@ -330,7 +330,8 @@ final class HiddenIncidents {
                         parts.routing()
                                 .get()
                                 .keys(route, alert)
-                                .filter(key -> parts.mutedResolutions().contains(key, alert))
+                                .filter(key ->
+                                        parts.mutedResolutions().contains(key, alert.fingerprint()))
                                 .filter(_ -> !truth.mutesEnd(alert, route))
                                 .toList();
                 for (LogKey key : muted) {

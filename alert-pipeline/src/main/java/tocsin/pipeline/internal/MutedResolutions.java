@@ -57,8 +57,13 @@ public final class MutedResolutions {
         return byKey.values().stream().flatMap(muted -> muted.keySet().stream()).distinct();
     }
 
-    /// Whether that happened to this occurrence of an alert.
-    boolean contains(LogKey key, Alert ended) {
+    /// Whether the integration still has an alert as firing, from any of its occurrences.
+    boolean contains(LogKey key, Fingerprint alert) {
+        return byKey.getOrDefault(key, Map.of()).containsKey(alert);
+    }
+
+    /// Whether it was sent this occurrence.
+    boolean hasGot(LogKey key, Alert ended) {
         Instant sent = byKey.getOrDefault(key, Map.of()).get(ended.fingerprint());
         return sent != null && !sent.isBefore(ended.startsAt());
     }

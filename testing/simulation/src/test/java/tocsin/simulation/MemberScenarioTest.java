@@ -58,6 +58,7 @@ final class MemberScenarioTest {
                     LAG             |  29050 | a log entry arrives before its alert
                     LAG             | 520188 | a second extra page mutes that resolution again
                     LAG             | 641125 | a resolution is under way as its incident is judged
+                    LAG             | 650065 | a muted resolution has joined a later incident
                     CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
