@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /// | not firing        | open                  | the resolution, unless it is held    |
 /// | an ended incident | nothing that overlaps | the incident with its original times |
 ///
-/// A hold needs evidence that samples are missing. It ends with the tolerance, when the alert fires
-/// again, or when the evidence is gone and the alert is not pending.
+/// A hold needs evidence that samples or state are missing. It ends with the tolerance, when the
+/// alert fires again, or when the evidence is gone and the alert is not pending.
 final class Sender {
     /// The pipeline orders the messages of an alert by their update time.
     private static final Duration STEP = Duration.ofMillis(2);
@@ -261,6 +261,7 @@ final class Sender {
         // An extra page must not overtake a real incident.
         Optional<Held> hold =
                 hold(end, before)
+                        .filter(_ -> input != Input.COMPLETE || isEndInDoubt(before, own))
                         .filter(_ -> !extra || fold.ended().stream().noneMatch(this::isUnknown));
         if (hold.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
@@ -274,6 +275,14 @@ final class Sender {
         }
     }
 
+    /// A hold lasts while the alert is pending. One begins if the fold knows nothing of the entry:
+    /// the other side of a partition has then replaced its state, and a rewind follows.
+    private boolean isEndInDoubt(Optional<Held> before, List<Span> own) {
+        return before.isPresent()
+                ? fold.state().orElse(null) instanceof AlertState.Pending
+                : own.isEmpty() && situation.occasion() != Occasion.REWIND;
+    }
+
     private Instant endWithoutIncident(LedgerEntry entry, Optional<Held> before) {
         return situation.occasion() == Occasion.REWIND
                 ? entry.withdrawnEnd()
@@ -281,10 +290,6 @@ final class Sender {
     }
 
     private Optional<Held> hold(Instant end, Optional<Held> before) {
-        boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
-        if (input == Input.COMPLETE && !(before.isPresent() && pending)) {
-            return Optional.empty();
-        }
         Duration tolerance = situation.tolerance();
         Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
         Instant limit =

@@ -33,6 +33,9 @@ class SenderTest {
                     none    | 10-80 | open   | OVERDUE    | OPEN 10 Held
                     none    | 10-40 | open   | OVERDUE    | RESOLVED 10 Closed
                     pending | 10-80 | open   | COMPLETE   | RESOLVED 10 Closed
+                    pending |       | open   | COMPLETE   | OPEN 10 Held
+                    none    |       | open   | COMPLETE   | OPEN 10 Held
+                    none    |       | held   | COMPLETE   | RESOLVED 10 Closed
                     pending | 10-50 | held   | COMPLETE   | OPEN 10 Held
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | held   | COMPLETE   | MISSED 10 Closed
