@@ -218,7 +218,6 @@ final class Judge {
                 .ifPresent(from -> {
                     Instant deadline = deadline(from, delay);
                     if (deadline.isBefore(end)
-                            && !wasPartOfOneSidesPage(incident, receiver)
                             && ofAlert.stream()
                                     .noneMatch(page ->
                                             page.opened().isBefore(deadline)
@@ -264,19 +263,6 @@ final class Judge {
                                         && each.at().isBefore(page.closed()))
                         .flatMap(each -> each.alerts().stream())
                         .noneMatch(alert -> alert.labels().equals(incident.labels()));
-    }
-
-    /// Whether one side of a partition notified an incident as part of an earlier one, which the
-    /// other side resolved.
-    private boolean wasPartOfOneSidesPage(Incident incident, String receiver) {
-        return received.stream()
-                .filter(each ->
-                        each.receiver().equals(receiver) && isPartitioned(each.at(), Duration.ZERO))
-                .flatMap(each -> each.alerts().stream())
-                .anyMatch(alert ->
-                        alert.labels().equals(incident.labels())
-                                && alert.start().isBefore(incident.start())
-                                && alert.end().filter(incident.start()::isBefore).isPresent());
     }
 
     private boolean endedWithoutEvidence(Page page, Incident incident) {

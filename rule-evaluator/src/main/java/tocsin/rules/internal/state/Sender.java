@@ -349,7 +349,19 @@ final class Sender {
     }
 
     private boolean isUnknown(Span incident) {
-        return ledger.reversed().stream().noneMatch(entry -> entry.overlaps(incident));
+        return ledger.reversed().stream()
+                .noneMatch(
+                        entry -> entry.overlaps(incident) && !wasCutShort(entry, incident.start()));
+    }
+
+    /// Whether the other side of a partition had resolved the page of an entry by a time.
+    private boolean wasCutShort(LedgerEntry entry, Instant time) {
+        return ledger.stream()
+                .anyMatch(other ->
+                        other.updatedAt().isAfter(entry.openedAt())
+                                && !other.updatedAt().isAfter(time)
+                                && other.wasResolved()
+                                && other.overlaps(new Span(entry.id(), time)));
     }
 
     /// Whether a missed evaluation precedes an incident that the previous owner has already sent.

@@ -90,6 +90,29 @@ class SenderTest {
                 .containsExactly(message);
     }
 
+    /// One side of a partition has sent 10 to 80 as one incident, and the other has resolved it.
+    @ParameterizedTest
+    @CsvSource({"30, true", "60, false"})
+    void anIncidentAfterTheOtherSidesResolutionIsMissed(long resolvedAt, boolean isMissed) {
+        var open = new LedgerEntry.Open();
+        List<LedgerEntry> ledger =
+                List.of(
+                        LedgerEntry.of(at(10), open, at(10))
+                                .with(new LedgerEntry.Closed(at(80), false), at(80)),
+                        LedgerEntry.of(at(15), open, at(15))
+                                .with(new LedgerEntry.Closed(at(30), false), at(resolvedAt)));
+        var fold =
+                new Sender.Fold(
+                        Optional.empty(),
+                        List.of(new Span(at(10), at(30)), new Span(at(50), at(80))));
+
+        List<Sender.Message> sent =
+                Sender.decide(fold, ledger, Sender.Input.COMPLETE, at100(Sender.Occasion.REWIND));
+
+        assertThat(sent.stream().map(SenderTest::describe).anyMatch("MISSED 50 Closed"::equals))
+                .isEqualTo(isMissed);
+    }
+
     private static String describe(Sender.Message message) {
         return message.kind()
                 + " "
