@@ -1318,6 +1318,31 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    /// The log loses the muted alert when its group is notified, and its hold keeps it from being
+    /// notified again.
+    @Test
+    void soIsOneThatWasStillHeldWhenItsSourceWasWithdrawn() {
+        Member a = start("a");
+        send(a, firing("Host", 0));
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(150);
+        Alert withdrawn = firing("Host", 0).endingAt(at(0).plusMillis(1));
+        a.pipeline.hold(List.of(withdrawn));
+        send(a, firing("Host", 0));
+        Labels other = Labels.of("alertname", "Host", "instance", "2");
+        missed(a, new Alert(other, Labels.EMPTY, at(40), at(90), at(150), "", false));
+        advanceTo(200);
+        send(a, ended("Site", 100, 101));
+        advanceTo(300);
+        assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 40", "Host 40-90");
+
+        send(a, withdrawn.heardAt(at(300)));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).endsWith("Host 40-90", "Host 0-0");
+    }
+
     /// The alert fires again and ends between two flushes, so the store has only that incident.
     @Test
     void soIsOneThatHasJoinedALaterIncident() {

@@ -64,6 +64,12 @@ final class HiddenIncidents {
 
     /// Call it before the alert store gets a resolution.
     void resolved(Alert ended) {
+        // A hold keeps an alert from returning to the log after it was muted.
+        if (ended.endsAt().isBefore(ended.updatedAt())
+                && storedOpen(ended).isPresent()
+                && routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())) {
+            parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
+        }
         if (storedOpen(ended).filter(open -> open.startsAt().isBefore(ended.endsAt())).isEmpty()) {
             return;
         }
@@ -192,7 +198,10 @@ final class HiddenIncidents {
         Instant now = parts.loop().now();
         List<Alert> ended =
                 stored.stream()
-                        .filter(each -> each.isResolved(now) && doubted.test(each.endingAt(now)))
+                        .filter(each -> each.isResolved(now))
+                        .filter(each ->
+                                due.containsKey(each.fingerprint())
+                                        || doubted.test(each.endingAt(now)))
                         .toList();
         ended.stream().filter(each -> each.isExpired(now)).forEach(this::expired);
         Set<Fingerprint> reopened = reopen(ended, truth);
@@ -326,16 +335,12 @@ final class HiddenIncidents {
         for (Alert alert : ended) {
             var unmuted = new LinkedHashSet<String>();
             for (Route route : routes(alert)) {
-                List<LogKey> muted =
-                        parts.routing()
-                                .get()
-                                .keys(route, alert)
-                                .filter(key ->
-                                        parts.mutedResolutions().contains(key, alert.fingerprint()))
-                                .filter(_ -> !truth.mutesEnd(alert, route))
-                                .toList();
+                List<LogKey> muted = mutedKeys(alert, route);
+                if (muted.isEmpty() || truth.mutesEnd(alert, route)) {
+                    continue;
+                }
+                unmuted.add(route.id());
                 for (LogKey key : muted) {
-                    unmuted.add(route.id());
                     due.computeIfAbsent(
                                     new Target(key, route.repeatInterval()), _ -> new HashSet<>())
                             .add(alert.fingerprint());
@@ -353,6 +358,15 @@ final class HiddenIncidents {
                         alerts,
                         target.repeatInterval()));
         return due.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    /// The integrations of a route that have an alert as firing, and await no resolution.
+    private List<LogKey> mutedKeys(Alert alert, Route route) {
+        return parts.routing()
+                .get()
+                .keys(route, alert)
+                .filter(key -> parts.mutedResolutions().contains(key, alert.fingerprint()))
+                .toList();
     }
 
     /// Lets a resolution pass what mutes its alert now, or did when its incident was judged.

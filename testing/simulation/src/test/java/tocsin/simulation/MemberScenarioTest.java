@@ -108,6 +108,7 @@ final class MemberScenarioTest {
                     PARTITION       | 943076 | a merge loses when an extra page muted a resolution
                     PARTITION       | 951000 | a withdrawn page of a held alert meets a flush
                     PARTITION       | 952025 | a minority's state replaces that of a firing alert
+                    PARTITION       | 952181 | a held alert leaves the log while it is muted
                     PARTITION       | 953069 | one side resolves what the other joins to the next
                     LOST_DISK       |      9 | a disk is lost just after an evaluation
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
