@@ -574,6 +574,21 @@ final class MissedIncidentsTest {
         assertThat(inhibitedBy(b, "Host")).isOne();
     }
 
+    /// The other side of a partition began its own page after the end that the hold has.
+    @Test
+    void norDoesItsVersionWithALaterStart() {
+        Member a = start("a");
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(120);
+
+        a.pipeline.hold(List.of(ended("Site", 0, 60)));
+        send(a, firing("Host", 120));
+        advanceTo(155);
+
+        assertThat(received).containsExactly("Host 120");
+    }
+
     /// Rules cannot tell yet whether it has ended, because other samples are still missing.
     @Test
     void anIncidentThatIsHeldFromItsArrivalIsNotifiedAndInhibitsNothing() {

@@ -165,9 +165,9 @@ public final class Holds {
     public Optional<Instant> endOf(Alert stored) {
         return of(stored.labels())
                 .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
+                .filter(hold -> !stored.startsAt().isAfter(hold.updatedAt()))
                 .flatMap(Hold::end)
-                .filter(end ->
-                        !stored.startsAt().isAfter(end) && !stored.isResolved(clock.instant()));
+                .filter(_ -> !stored.isResolved(clock.instant()));
     }
 
     public boolean isHeld(Alert stored) {
