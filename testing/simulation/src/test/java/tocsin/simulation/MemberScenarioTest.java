@@ -110,6 +110,7 @@ final class MemberScenarioTest {
                     PARTITION       | 952025 | a minority's state replaces that of a firing alert
                     PARTITION       | 952181 | a held alert leaves the log while it is muted
                     PARTITION       | 953069 | one side resolves what the other joins to the next
+                    PARTITION       | 953152 | the majority gets a hold that is past its tolerance
                     LOST_DISK       |      9 | a disk is lost just after an evaluation
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
                     STARVATION      |      7 | a short stall splits a scrape

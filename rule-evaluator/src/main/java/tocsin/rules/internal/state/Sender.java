@@ -54,7 +54,7 @@ final class Sender {
     enum Input {
         COMPLETE,
         OVERDUE,
-        /// A rewind is about to replace the fold, and will send the incidents that have ended.
+        /// A rewind is about to replace the fold, and will send what has ended.
         SUPERSEDED
     }
 
@@ -275,12 +275,13 @@ final class Sender {
         }
     }
 
-    /// A hold lasts while the alert is pending. One begins if the fold knows nothing of the entry:
-    /// the other side of a partition has then replaced its state, and a rewind follows.
+    /// A hold lasts while the alert is pending. One begins if an evaluation finds an open alert
+    /// pending or unknown: a partition's other side has replaced its state, and a rewind follows.
     private boolean isEndInDoubt(Optional<Held> before, List<Span> own) {
+        boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
         return before.isPresent()
-                ? fold.state().orElse(null) instanceof AlertState.Pending
-                : own.isEmpty() && situation.occasion() != Occasion.REWIND;
+                ? pending
+                : situation.occasion() != Occasion.REWIND && (pending || own.isEmpty());
     }
 
     private Instant endWithoutIncident(LedgerEntry entry, Optional<Held> before) {
@@ -293,7 +294,7 @@ final class Sender {
         Duration tolerance = situation.tolerance();
         Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
         Instant limit =
-                situation.awaitsPeers()
+                situation.awaitsPeers() || input == Input.SUPERSEDED
                         ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold()))
                         : until;
         return Optional.of(new Held(end, until))

@@ -32,7 +32,8 @@ class SenderTest {
                     none    | 10-80 | open   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | open   | OVERDUE    | OPEN 10 Held
                     none    | 10-40 | open   | OVERDUE    | RESOLVED 10 Closed
-                    pending | 10-80 | open   | COMPLETE   | RESOLVED 10 Closed
+                    pending | 10-40 | open   | SUPERSEDED | OPEN 10 Held
+                    pending | 10-80 | open   | COMPLETE   | OPEN 10 Held
                     pending |       | open   | COMPLETE   | OPEN 10 Held
                     none    |       | open   | COMPLETE   | OPEN 10 Held
                     none    |       | held   | COMPLETE   | RESOLVED 10 Closed
@@ -88,6 +89,24 @@ class SenderTest {
         assertThat(Sender.decide(fold, List.of(), Sender.Input.COMPLETE, at100(occasion)))
                 .extracting(SenderTest::describe)
                 .containsExactly(message);
+    }
+
+    @Test
+    void aRewindResolvesAnAlertThatIsPendingAgain() {
+        var fold =
+                new Sender.Fold(
+                        Optional.of(new AlertState.Pending(at(90))),
+                        List.of(new Span(at(10), at(80))));
+        var open = LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10));
+
+        assertThat(
+                        Sender.decide(
+                                fold,
+                                List.of(open),
+                                Sender.Input.COMPLETE,
+                                at100(Sender.Occasion.REWIND)))
+                .extracting(SenderTest::describe)
+                .containsExactly("RESOLVED 10 Closed");
     }
 
     /// One side of a partition has sent 10 to 80 as one incident, and the other has resolved it.
