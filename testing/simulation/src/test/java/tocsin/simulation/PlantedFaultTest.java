@@ -20,7 +20,7 @@ final class PlantedFaultTest {
             delimiter = '|',
             textBlock =
                     """
-                    store       | storage.local.Replay#sample                  | CRASHES_AND_LAG | 0 | WRONG_RECORD
+                    store       | storage.local.Replay#sample                  | CRASHES_AND_LAG | 1 | WRONG_RECORD
                     replication | storage.replication.PeerStream#apply         | NONE            | 0 | WRONG_RECORD FALSE_PAGE
                     rules       | rules.internal.replicated.RuleStates#put     | CRASHES         | 0 | MISSED_PAGE
                     alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG             | 6 | MISSED_PAGE
