@@ -633,7 +633,7 @@ final class MissedIncidentsTest {
         }
         advanceTo(210);
 
-        Alert withdrawn = firing("Host", 100).endingAt(at(100).plusMillis(1));
+        Alert withdrawn = withdrawn("Host", 100);
         a.pipeline.rewound(
                 List.of(ended("Site", 0, 90), firing("Site", 190).endingAt(Instant.MAX)));
         a.pipeline.rewound(
@@ -995,7 +995,7 @@ final class MissedIncidentsTest {
         advanceTo(750);
         assertThat(pagesOf("Host")).containsExactly("Host 0", "Host 400");
 
-        Alert withdrawn = firing("Site", 60).endingAt(at(60).plusMillis(1));
+        Alert withdrawn = withdrawn("Site", 60);
         Alert real = firing("Site", 720).endingAt(Instant.MAX);
         a.pipeline.rewound(firesLater ? List.of(withdrawn, real) : List.of(withdrawn));
         world.advance(400);
@@ -1019,7 +1019,7 @@ final class MissedIncidentsTest {
         world.network.cutOff("b", false);
         advanceTo(200);
 
-        Alert withdrawn = firing("Site", 0).endingAt(at(0).plusMillis(1));
+        Alert withdrawn = withdrawn("Site", 0);
         a.pipeline.rewound(List.of(withdrawn, firing("Site", 180).endingAt(Instant.MAX)));
         send(a, firing("Site", 0));
         world.advance(90);
@@ -1342,7 +1342,7 @@ final class MissedIncidentsTest {
         advanceTo(100);
         send(a, firing("Site", 100));
         advanceTo(150);
-        Alert withdrawn = firing("Host", 0).endingAt(at(0).plusMillis(1));
+        Alert withdrawn = withdrawn("Host", 0);
         a.pipeline.hold(List.of(withdrawn));
         send(a, firing("Host", 0));
         Labels other = Labels.of("alertname", "Host", "instance", "2");
@@ -1583,6 +1583,11 @@ final class MissedIncidentsTest {
 
     private Alert ended(String name, long start, long end) {
         return firing(name, start).endingAt(at(end));
+    }
+
+    /// What a rewind leaves of a page that never fired.
+    private Alert withdrawn(String name, long start) {
+        return firing(name, start).endingAt(at(start).plusMillis(1));
     }
 
     private static void send(Member member, Alert alert) {
