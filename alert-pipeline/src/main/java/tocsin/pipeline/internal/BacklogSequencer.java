@@ -133,7 +133,7 @@ final class BacklogSequencer {
         Optional<Alert> stored = stored(waiting);
         Optional<Alert> same =
                 stored.filter(alert -> BacklogEntry.isVersionOf(waiting.alert(), alert));
-        List<String> open = same.map(this::openRoutes).orElse(List.of());
+        List<String> open = same.map(progress::openRoutes).orElse(List.of());
         open.forEach(skips::remove);
         boolean hasEnded = same.filter(BacklogSequencer::isResolvedBySender).isPresent();
         if (!hasEnded) {
@@ -231,20 +231,12 @@ final class BacklogSequencer {
     /// A skip would keep the resolution from a receiver that has not accepted it yet.
     private BacklogEntry includingOpenRoutes(BacklogEntry incident) {
         var skips = new HashMap<>(incident.skips());
-        openRoutes(incident.alert()).forEach(skips::remove);
+        progress.openRoutes(incident.alert()).forEach(skips::remove);
         BacklogEntry changed = incident.skipping(skips);
         if (!changed.equals(incident)) {
             var _ = table.put(changed);
         }
         return changed;
-    }
-
-    /// The IDs of the routes that have notified an alert, and not its resolution.
-    private List<String> openRoutes(Alert alert) {
-        return parts.routing().get().routes(alert).stream()
-                .filter(route -> progress.isOpen(alert, route))
-                .map(Route::id)
-                .toList();
     }
 
     /// Whether another incident was stored since this one's turn came, and must stay.

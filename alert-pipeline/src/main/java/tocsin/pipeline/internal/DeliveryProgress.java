@@ -9,6 +9,7 @@ import tocsin.outbox.Letter;
 import tocsin.routing.Route;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,9 +22,24 @@ record DeliveryProgress(
         return keys(alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
     }
 
-    /// Like [#isOpen(Alert)], for one route.
-    boolean isOpen(Alert alert, Route route) {
-        return routing.get().keys(route, alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
+    /// The IDs of an alert's routes at which it is open.
+    List<String> openRoutes(Alert alert) {
+        return routes(alert, /* open= */ true);
+    }
+
+    /// The IDs of its other routes.
+    List<String> unawareRoutes(Alert alert) {
+        return routes(alert, /* open= */ false);
+    }
+
+    private List<String> routes(Alert alert, boolean open) {
+        BacklogRouting current = routing.get();
+        return current.routes(alert).stream()
+                .filter(route ->
+                        current.keys(route, alert).anyMatch(key -> isOpen(key, alert.fingerprint()))
+                                == open)
+                .map(Route::id)
+                .toList();
     }
 
     /// Whether an ended incident is open at an integration, or its last notification resolved it.

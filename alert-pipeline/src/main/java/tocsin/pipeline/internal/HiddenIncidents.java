@@ -64,13 +64,14 @@ final class HiddenIncidents {
 
     /// Call it before the alert store gets a resolution.
     void resolved(Alert ended) {
+        Optional<Alert> open = storedOpen(ended);
         // A hold keeps an alert from returning to the log after it was muted.
         if (ended.endsAt().isBefore(ended.updatedAt())
-                && storedOpen(ended).isPresent()
+                && open.isPresent()
                 && routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())) {
             parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
         }
-        if (storedOpen(ended).filter(open -> open.startsAt().isBefore(ended.endsAt())).isEmpty()) {
+        if (open.filter(stored -> stored.startsAt().isBefore(ended.endsAt())).isEmpty()) {
             return;
         }
         if (parts.holds().isSource(ended.labels())) {
@@ -124,16 +125,15 @@ final class HiddenIncidents {
         Optional<Lifetime> open =
                 firedSoFar(last).map(stored -> sinceExtraPages(stored, incidents));
         List<Lifetime> known = Stream.concat(ended.stream(), open.stream()).toList();
-        var before = new LinkedHashSet<>(withoutGaps(known));
+        List<Lifetime> inhibiting = parts.holds().isSource(last.labels()) ? known : List.of();
+        var before = new LinkedHashSet<>(withoutGaps(inhibiting));
         parts.holds()
                 .correct(
                         open.map(Lifetime::start).orElse(last.startsAt()),
                         known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
                         incidents);
-        if (parts.holds().isSource(last.labels())) {
-            withoutGaps(known).forEach(before::remove);
-            before.forEach(parts.rechecks()::doubt);
-        }
+        withoutGaps(inhibiting).forEach(before::remove);
+        before.forEach(parts.rechecks()::doubt);
     }
 
     /// Checks all resolutions that this member knows to be muted. After a partition, its peers may
@@ -243,7 +243,9 @@ final class HiddenIncidents {
         if (!stored.isResolved(parts.loop().now())) {
             Period time = Period.of(soFar(stored));
             if (selected.test(time)) {
-                known = known.with(new Occurrence(time, Set.copyOf(unaware(stored))));
+                known =
+                        known.with(
+                                new Occurrence(time, Set.copyOf(progress.unawareRoutes(stored))));
             }
         }
         return known.unnotified().stream()
@@ -288,7 +290,9 @@ final class HiddenIncidents {
                 parts.rechecks().judge(stored.fingerprint(), each.time().end());
                 return;
             }
-            unaware(stored).stream().filter(route -> !skips.containsKey(route)).forEach(due::add);
+            progress.unawareRoutes(stored).stream()
+                    .filter(route -> !skips.containsKey(route))
+                    .forEach(due::add);
         }
         if (!due.isEmpty()) {
             parts.exemptions().grant(stored, List.copyOf(due));
@@ -379,14 +383,6 @@ final class HiddenIncidents {
                     skips.keySet().removeAll(routes);
                     var _ = parts.table().put(entry.skipping(skips));
                 });
-    }
-
-    /// The IDs of the routes at which an alert is not open.
-    private List<String> unaware(Alert alert) {
-        return routes(alert).stream()
-                .filter(route -> !progress.isOpen(alert, route))
-                .map(Route::id)
-                .toList();
     }
 
     private List<Route> routes(Alert alert) {
