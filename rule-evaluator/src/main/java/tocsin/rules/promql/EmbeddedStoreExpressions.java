@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// Expressions over the embedded store, whose samples are pushed by senders that may lag. Results
 /// are plain PromQL. In addition, rules can find overdue series and evaluate past times again.
@@ -83,6 +84,15 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
     /// A series without its samples from `end` on.
     private record Before(Series series, long end) implements Series {
+        static Series of(Series series, List<ToLongFunction<Labels>> ends) {
+            Labels stored = series.storedLabels();
+            long end = Long.MAX_VALUE;
+            for (ToLongFunction<Labels> each : ends) {
+                end = Math.min(end, each.applyAsLong(stored));
+            }
+            return end == Long.MAX_VALUE ? series : new Before(series, end);
+        }
+
         @Override
         public Labels labels() {
             return series.labels();
@@ -146,21 +156,19 @@ public final class EmbeddedStoreExpressions implements Expressions {
         }
 
         @Override
-        public List<Sample> evaluateAgain(long at, Optional<Predicate<Labels>> unwritten)
+        public Answer answerAgain(long at, List<ToLongFunction<Labels>> firstUnseen)
                 throws EvaluationException {
             Engine.Wishes wishes = Engine.Wishes.none();
-            if (unwritten.isPresent()) {
-                wishes =
-                        wishes.withView(series ->
-                                unwritten.get().test(series.labels())
-                                        ? new Before(series, at)
-                                        : series);
+            if (!firstUnseen.isEmpty()) {
+                wishes = wishes.withView(series -> Before.of(series, firstUnseen));
             }
-            return query.unshared().answerWith(at, wishes).samples();
+            return query.unshared().answerWith(at, wishes);
         }
 
         @Override
-        public List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException {
+        public List<InputSeries> inputs(
+                Read read, long since, long at, Predicate<Labels> isArriving)
+                throws EvaluationException {
             long horizon = Math.max(engine.lookback().toMillis(), tolerance().toMillis());
             long end = at - read.offset();
             long gapIsReadFor = read.offset() + Math.min(read.range(), horizon);
@@ -174,9 +182,11 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     series.read(from - horizon, end, samples);
                     if (samples.size() > 0 && samples.timestamp(samples.size() - 1) > from) {
                         SeriesLag.Gap gap = SeriesLag.lastGap(samples, end);
-                        found.add(
-                                new InputSeries(
-                                        series.labels(), gap.length(), gap.end() + gapIsReadFor));
+                        long completeFrom =
+                                isArriving.test(series.storedLabels())
+                                        ? Long.MAX_VALUE
+                                        : gap.end() + gapIsReadFor;
+                        found.add(new InputSeries(series.labels(), gap.length(), completeFrom));
                     }
                 }
             } catch (SourceException e) {

@@ -102,6 +102,11 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
         }
 
         @Override
+        public Labels storedLabels() {
+            return series.storedLabels();
+        }
+
+        @Override
         public boolean mayHold(long fromExclusive, long toInclusive) {
             return series.mayHold(fromExclusive, toInclusive);
         }

@@ -99,6 +99,11 @@ public interface SeriesSource {
         /// derives them at each call.
         Labels labels();
 
+        /// The labels under which it is stored, also if a source hides or adds one.
+        default Labels storedLabels() {
+            return labels();
+        }
+
         /// Whether it may have samples in `(fromExclusive, toInclusive]`, without reading them.
         /// Used by metadata queries.
         default boolean mayHold(long fromExclusive, long toInclusive) {

@@ -8,6 +8,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.TemplateExpander;
 import tocsin.rules.internal.group.LogExpression;
+import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 
 /// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
 /// for overdue series if an alert has left the result. Created on the rules loop.
@@ -87,7 +89,7 @@ final class RuleQuery {
     }
 
     Outcome run() throws EvaluationException {
-        Expression.Answer result = rule.expression().answer(sampleMillis);
+        Expression.Answer result = answer();
         if (tick.isPast() && !rule.readsPushedSamples() && hasNoData(result)) {
             return new Outcome.NoData();
         }
@@ -113,6 +115,16 @@ final class RuleQuery {
                         samplesRead(result));
             }
         };
+    }
+
+    private Expression.Answer answer() throws EvaluationException {
+        if (tick.isPast() && rule.expression() instanceof PushedExpression pushed) {
+            Optional<ToLongFunction<Labels>> unseen = late.firstUnseen(group, pushed, tick.slot());
+            if (unseen.isPresent()) {
+                return pushed.answerAgain(sampleMillis, List.of(unseen.get()));
+            }
+        }
+        return rule.expression().answer(sampleMillis);
     }
 
     /// Most results are empty, and finding a group's storage for its templates costs more than they

@@ -17,12 +17,13 @@ import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /// Repeats the evaluations of one rule from a past time on. It is created and finished on the rules
@@ -36,7 +37,10 @@ final class RuleRewind {
     private final LateSamples late;
     private final Optional<Refold> refold;
     private final List<RuleIndex.Source> sources;
-    private final Optional<Predicate<Labels>> unwritten;
+
+    /// What it reads, and the group writes after it.
+    private final Set<SeriesName> writtenLater;
+
     private final MemoryLease foldMemory;
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
@@ -58,11 +62,7 @@ final class RuleRewind {
                         ? Optional.of(context.alerting().refold(group, rule, spec, first))
                         : Optional.empty();
         this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
-        Set<SeriesName> later = group.readBeforeWritten(rule);
-        this.unwritten =
-                later.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(labels -> later.contains(SeriesName.of(labels)));
+        this.writtenLater = group.readBeforeWritten(rule);
         this.foldMemory = context.memory().lease();
     }
 
@@ -92,7 +92,7 @@ final class RuleRewind {
         long at = group.sampleMillis(slot);
         failed = true;
         try (MemoryLease memory = context.memory().lease()) {
-            List<Sample> result = expression.evaluateAgain(at, unwritten);
+            List<Sample> result = expression.answerAgain(at, firstUnseen(slot)).samples();
             context.memory().reserveResult(memory, rule.spec(), result);
             List<Sample> samples =
                     switch (rule.spec()) {
@@ -104,6 +104,17 @@ final class RuleRewind {
             failed = false;
             return samples;
         }
+    }
+
+    private List<ToLongFunction<Labels>> firstUnseen(Instant slot) {
+        var limits = new ArrayList<ToLongFunction<Labels>>();
+        late.firstUnseen(group, expression, slot).ifPresent(limits::add);
+        if (!writtenLater.isEmpty()) {
+            long at = group.sampleMillis(slot);
+            limits.add(
+                    series -> writtenLater.contains(SeriesName.of(series)) ? at : Long.MAX_VALUE);
+        }
+        return limits;
     }
 
     private List<Sample> fold(RuleSpec.Alerting spec, Instant slot, List<Sample> result)

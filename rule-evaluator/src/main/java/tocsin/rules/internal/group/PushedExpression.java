@@ -8,8 +8,8 @@ import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /// An expression over a store whose senders push their samples, and may lag. Only such rules
 /// settle, hold and rewind. Times are in epoch milliseconds.
@@ -35,15 +35,19 @@ public interface PushedExpression extends Expression {
 
     /// Evaluates a past time again, without cached results. Blocks.
     ///
-    /// @param unwritten selects the series whose samples from `at` on did not exist yet
+    /// @param firstUnseen each gives, by its stored labels, the timestamp from which a series is
+    ///   hidden
     /// @throws EvaluationException if the query fails
-    List<Sample> evaluateAgain(long at, Optional<Predicate<Labels>> unwritten)
+    Answer answerAgain(long at, List<ToLongFunction<Labels>> firstUnseen)
             throws EvaluationException;
 
     /// The series of one selector that were read around `since`, and their gaps up to `at`. Blocks.
     ///
+    /// @param isArriving selects, by their stored labels, series that may lack samples without a
+    ///   gap
     /// @throws EvaluationException if the storage fails
-    List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException;
+    List<InputSeries> inputs(Read read, long since, long at, Predicate<Labels> isArriving)
+            throws EvaluationException;
 
     /// A series that a selector reads.
     ///

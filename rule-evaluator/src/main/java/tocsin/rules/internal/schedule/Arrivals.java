@@ -54,7 +54,8 @@ final class Arrivals implements ArrivalListener {
         this.clock = () -> loop.now().toEpochMilli();
         this.settle = settle;
         this.onLate = onLate;
-        this.backlogs = new Backlogs(timing, maxSettle, this::due, this::announce);
+        this.backlogs =
+                new Backlogs(timing, maxSettle, this::due, this::announce, clock.getAsLong());
     }
 
     Backlogs backlogs() {

@@ -8,6 +8,8 @@ import tocsin.rules.internal.time.RuleTiming;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,7 +23,9 @@ import java.util.function.Supplier;
 ///
 /// A *run* of a series begins with a sample that an evaluation has missed, and ends when current
 /// samples arrive in real time. It is a backlog once the age of its samples on arrival has fallen
-/// by more than two of its intervals. A backlog is due for a rewind when its series is current.
+/// by more than two of its intervals. A backlog is due for a rewind when its series is current. A
+/// series whose timestamps are always old has one endless run, with a [SteadyAge]. Its backlog is
+/// due when it has that age again.
 final class Backlogs {
     /// About 30 MiB, since the labels are the store's. Further series share a run by their name.
     private static final int MAX_SERIES = 200_000;
@@ -36,6 +40,10 @@ final class Backlogs {
     /// can be split into several.
     private final Map<Run, Labels> ended = new ConcurrentHashMap<>();
 
+    /// The metrics that have series with a steady age, each with the time that last showed it.
+    private final Map<String, Long> oldMetrics = new ConcurrentHashMap<>();
+
+    private final long started;
     private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
 
     /// When the first of the backlogs began to arrive that have become due since the last sweep.
@@ -57,6 +65,8 @@ final class Backlogs {
     /// Guarded by its own lock.
     private final class Run {
         private final ReentrantLock lock = new ReentrantLock();
+        private final boolean ofOneSeries;
+        private SteadyAge age;
         private long lastArrival;
         private long oldest = Long.MAX_VALUE;
         private long newest = Long.MIN_VALUE;
@@ -71,7 +81,9 @@ final class Backlogs {
         /// When the last sample arrived that was too old for jitter.
         private volatile long lastOld = Long.MIN_VALUE;
 
-        Run(long now) {
+        Run(long now, boolean ofOneSeries) {
+            this.ofOneSeries = ofOneSeries;
+            age = new SteadyAge(now);
             lastArrival = now;
         }
 
@@ -121,6 +133,12 @@ final class Backlogs {
             oldest = Math.min(oldest, timestamp);
             newest = Math.max(newest, timestamp);
             peakAge = Math.max(peakAge, now - timestamp);
+            OptionalLong stalledFrom =
+                    age.add(timestamp, now, interval(), maxSettle.get().toMillis());
+            if (isAlwaysOld()) {
+                stalledFrom.ifPresent(from -> onDue.accept(series, new Range(from, newest)));
+                oldMetrics.put(series.get(Labels.METRIC_NAME), now);
+            }
             if (late) {
                 var range = new Range(timestamp, timestamp);
                 unreportedSince = unreported == null ? now : unreportedSince;
@@ -147,13 +165,28 @@ final class Backlogs {
 
         /// Like [#isCurrent], for a run that may be too short to show an interval.
         boolean hasCaughtUp() {
-            return isCurrent(timing.currentAge().toMillis());
+            return isCurrent(count > 1 ? interval() : timing.currentAge().toMillis());
+        }
+
+        boolean isAlwaysOld() {
+            return ofOneSeries && age.isKnown(interval()) && !isCurrent(interval());
+        }
+
+        /// The samples before a run were punctual, unless they arrived before this process started.
+        long firstUnseenAt(long time) {
+            if (!isAlwaysOld()) {
+                return Long.MAX_VALUE;
+            }
+            long unseen = time - age.get() + 1;
+            return oldest < started ? unseen : Math.max(oldest, unseen);
         }
 
         void report(Labels series, long arrivedSince) {
             if (unreported != null && unreportedSince >= arrivedSince) {
                 onDue.accept(series, unreported);
                 unreported = null;
+                // The ages were those of a backlog, and its rewind must see the samples in time.
+                age = new SteadyAge(lastArrival);
             }
         }
     }
@@ -164,7 +197,9 @@ final class Backlogs {
             RuleTiming.Rewinding timing,
             Supplier<Duration> maxSettle,
             BiConsumer<Labels, Range> onDue,
-            Runnable onFound) {
+            Runnable onFound,
+            long now) {
+        this.started = now;
         this.timing = timing;
         this.maxSettle = maxSettle;
         this.onDue = onDue;
@@ -200,7 +235,10 @@ final class Backlogs {
         }
         if (run != null || late) {
             Labels key = series;
-            Run current = run == null ? runs.computeIfAbsent(series, _ -> new Run(now)) : run;
+            Run current =
+                    run == null
+                            ? runs.computeIfAbsent(series, _ -> new Run(now, key.equals(labels)))
+                            : run;
             current.update(() -> current.add(key, timestamp, late, now));
         }
     }
@@ -211,6 +249,18 @@ final class Backlogs {
         Run run = runs.get(series);
         return run != null
                 && run.lastOld >= Math.max(sweptAt, now - timing.currentAge().toMillis());
+    }
+
+    /// The names of the metrics that may have series whose timestamps are always old.
+    Set<String> oldMetrics() {
+        return oldMetrics.keySet();
+    }
+
+    /// For a series whose timestamps are always old, the first timestamp that was not due to arrive
+    /// by a time. For any other, [Long#MAX_VALUE].
+    long firstUnseenAt(Labels series, long time) {
+        Run run = runs.get(series);
+        return run == null ? Long.MAX_VALUE : run.locked(() -> run.firstUnseenAt(time));
     }
 
     /// Reports the late series that arrived with the backlogs which have become due. They are too
@@ -252,6 +302,7 @@ final class Backlogs {
     void forgetOld(long now) {
         long recent = now - timing.budget().toMillis();
         oldestArriving.set(Long.MAX_VALUE);
+        oldMetrics.values().removeIf(confirmed -> confirmed < now - timing.reach().toMillis());
         ended.keySet().removeIf(run -> run.lastArrival < now - 4 * timing.currentAge().toMillis());
         runs.values()
                 .removeIf(run ->

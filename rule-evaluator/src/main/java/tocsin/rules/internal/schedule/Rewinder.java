@@ -9,9 +9,11 @@ import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleManager;
 import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.MapWrites;
 import tocsin.rules.internal.replicated.RewindStatus;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// Makes rules give Prometheus's results although their samples are pushed, and may be late.
@@ -245,6 +248,20 @@ final class Rewinder implements LateSamples {
     @Override
     public boolean isArriving(Labels series) {
         return arrivals.backlogs().isArriving(series, loop.now().toEpochMilli());
+    }
+
+    @Override
+    public Optional<ToLongFunction<Labels>> firstUnseen(
+            RuleGroup group, PushedExpression expression, Instant slot) {
+        Backlogs backlogs = arrivals.backlogs();
+        for (String metric : backlogs.oldMetrics()) {
+            var name = new SeriesName(metric, "");
+            if (expression.reads().stream().anyMatch(read -> name.isReadBy(read.matchers()))) {
+                long start = slot.plus(settle(group)).toEpochMilli();
+                return Optional.of(series -> backlogs.firstUnseenAt(series, start));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean isRunning(String ruleKey) {

@@ -1,13 +1,16 @@
 package tocsin.rules.internal.state;
 
 import tocsin.labels.Labels;
+import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /// What current evaluations need to know about late samples. The defaults are those of rules
 /// without a schedule, of which nothing is evaluated again. Confined to the rules loop.
@@ -27,6 +30,16 @@ public interface LateSamples {
     /// Whether a backlog of a series may be arriving. Any thread may call it.
     default boolean isArriving(Labels series) {
         return false;
+    }
+
+    /// For a past evaluation, the first timestamp of each stored series that it would not have seen
+    /// in its time, because the series' timestamps are always old. Without that, all evaluations
+    /// within that age would read the newest sample. Any thread may call it.
+    ///
+    /// @return empty if the expression reads no such series
+    default Optional<ToLongFunction<Labels>> firstUnseen(
+            RuleGroup group, PushedExpression expression, Instant slot) {
+        return Optional.empty();
     }
 
     default boolean isInMajority() {

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
 /// Which of the alerts that have left a rule's result depend on series that lack samples, or whose
 /// backlog is just arriving. A gap counts while a window has it. If the rule can remember the gap,
@@ -56,22 +55,20 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                         || sources.stream().anyMatch(RuleIndex.Source::readsAlerts);
         LongUnaryOperator judgedFrom = left -> remembers ? left : at;
         var alerts = new HashSet<Labels>();
-        ToLongFunction<InputSeries> completeFrom =
-                input -> isArriving.test(input.labels()) ? Long.MAX_VALUE : input.completeFrom();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
-                    source.expression().inputs(source.read(), since - source.delay(), at);
+                    source.expression()
+                            .inputs(source.read(), since - source.delay(), at, isArriving);
             List<InputSeries> overdue =
                     inputs.stream()
-                            .filter(input ->
-                                    completeFrom.applyAsLong(input) > judgedFrom.applyAsLong(since))
+                            .filter(input -> input.completeFrom() > judgedFrom.applyAsLong(since))
                             .toList();
             if (overdue.isEmpty()) {
                 continue;
             }
-            var index = new Index(inputs, completeFrom);
+            var index = new Index(inputs);
             List<Labels> waiting =
                     absent.entrySet().stream()
                             .filter(alert ->
@@ -94,17 +91,19 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
     /// The series of one selector.
     private static final class Index {
         private final List<InputSeries> inputs;
-        private final ToLongFunction<InputSeries> ofSeries;
         private final long ofAll;
 
         /// By an alert's label names, then by those that a series shares, then by their values.
         private final Map<Set<String>, Map<Set<String>, Map<Labels, Long>>> byNames =
                 new HashMap<>();
 
-        Index(List<InputSeries> inputs, ToLongFunction<InputSeries> completeFrom) {
+        Index(List<InputSeries> inputs) {
             this.inputs = inputs;
-            this.ofSeries = completeFrom;
-            this.ofAll = inputs.stream().mapToLong(completeFrom).max().orElse(Long.MIN_VALUE);
+            this.ofAll =
+                    inputs.stream()
+                            .mapToLong(InputSeries::completeFrom)
+                            .max()
+                            .orElse(Long.MIN_VALUE);
         }
 
         /// From when evaluations read no gap in the series that an alert depends on.
@@ -124,7 +123,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
             for (InputSeries input : inputs) {
                 Labels shared = input.labels().retain(names);
                 index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
-                        .merge(shared, ofSeries.applyAsLong(input), Math::max);
+                        .merge(shared, input.completeFrom(), Math::max);
             }
             return index;
         }

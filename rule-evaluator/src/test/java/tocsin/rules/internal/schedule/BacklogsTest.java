@@ -25,7 +25,8 @@ class BacklogsTest {
                     RuleTiming.DEFAULT.rewinding(),
                     () -> Duration.ofSeconds(15),
                     (_, range) -> due.add(range),
-                    () -> {});
+                    () -> {},
+                    0);
 
     /// Times are seconds. Evaluations have read up to 6 s ago.
     private void arrive(long timestamp, long now) {
@@ -39,6 +40,62 @@ class BacklogsTest {
             arrive(at, Math.ceilDiv(at, (long) interval * batch) * interval * batch + age);
         }
         backlogs.sweep(Long.MAX_VALUE);
+        assertThat(due).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 180, 1", "60, 180, 5", "300, 600, 1"})
+    void aBacklogOfOldTimestampsIsDueWhenTheyHaveTheirUsualAge(int interval, int age, int batch) {
+        for (long at = interval; at < 4 * HOUR; at += interval) {
+            long sent = Math.ceilDiv(at, (long) interval * batch) * interval * batch + age;
+            arrive(at, sent > HOUR ? Math.max(sent, 2 * HOUR) : sent);
+        }
+
+        assertThat(due).hasSize(1);
+        assertThat(due.getFirst().oldest() / 1_000).isBetween(HOUR - age - 300L, HOUR - (long) age);
+        assertThat(backlogs.firstUnseenAt(SERIES, 1_000L * HOUR))
+                .isEqualTo(1_000L * (HOUR - age) + 1);
+    }
+
+    @Test
+    void irregularBatchesOfOldTimestampsAreNoBacklog() {
+        var random = new Random(1);
+        long sent = 0;
+        for (long at = 0; at < HOUR; at++) {
+            sent = at > sent ? at + random.nextInt(6) : sent;
+            arrive(at, sent + 180);
+        }
+
+        assertThat(due).isEmpty();
+    }
+
+    @Test
+    void samplesBeforeASenderFellBehindWereSeenInTime() {
+        for (long at = 600; at < 900; at += 15) {
+            arrive(at, at + 120);
+        }
+
+        assertThat(backlogs.firstUnseenAt(SERIES, 660_000)).isEqualTo(600_000);
+        assertThat(backlogs.firstUnseenAt(SERIES, 840_000)).isEqualTo(720_001);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 10})
+    void aSenderThatIsCatchingUpHasNoSteadyAge(int secondsPerSample) {
+        for (long i = 0; i < 20; i++) {
+            arrive(15 * i, 600 + secondsPerSample * i);
+            assertThat(backlogs.firstUnseenAt(SERIES, 0)).isEqualTo(Long.MAX_VALUE);
+        }
+    }
+
+    @Test
+    void aSteadyAgeIsNotDueAfterAFaultOfAMember() {
+        for (long at = 100; at < 160; at += 2) {
+            arrive(at, at + 24);
+        }
+        backlogs.disturbed(120_000, 210_000);
+        arrive(160, 184);
+
         assertThat(due).isEmpty();
     }
 

@@ -1,0 +1,224 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/// An exporter's timestamps are always old, while a fault elsewhere makes members evaluate the
+/// past. One of its hosts is always in a spike that is shorter than `for`, and one has real
+/// incidents.
+final class OldTimestampsTest {
+    /// In steps. A host has one spike in each period, and `for` is twice as long.
+    private static final int PERIOD = 16;
+
+    private static final int SPIKE = 4;
+    private static final int AGE = 12;
+    private static final int INCIDENT = 11;
+
+    private static final String ROUTES =
+            """
+            route: {receiver: pager, group_by: ['...'], group_wait: 0s, group_interval: 1s}
+            receivers: [{name: pager, webhook_configs: [{url: 'http://receiver'}]}]
+            """;
+
+    private static final String RULES =
+            """
+            groups:
+              - name: cloud
+                interval: %ds
+                rules:
+                  - {alert: Errors, expr: 'cloud_errors > 100 and on () up', for: %ds}
+                  - {alert: Behind, expr: 'time() - timestamp(cloud_errors{host="real"}) > %d and on () up'}
+            """;
+
+    private static final String PER_SOURCE =
+            "{evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}}";
+
+    enum Fault {
+        CRASHES,
+        LOST_DISKS,
+        CUT_OFF,
+        /// The punctual series that the rules also read has a backlog.
+        OTHER_SENDER_LAGS
+    }
+
+    private final List<Judge.Received> received = new ArrayList<>();
+    private SimCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CRASHES, 2, false, 0",
+        "CRASHES, 15, false, 0",
+        "LOST_DISKS, 2, false, 0",
+        "CUT_OFF, 15, false, 0",
+        "OTHER_SENDER_LAGS, 15, false, 0",
+        "OTHER_SENDER_LAGS, 15, true, 0"
+    })
+    void onlyRealIncidentsPage(Fault fault, int seconds, boolean perSource, long seed) {
+        var random = new SplittableRandom(seed);
+        Duration step = Duration.ofSeconds(seconds);
+        Instant start = start(random, seconds, perSource);
+        var punctual = new SimSender(cluster, random.split());
+        Instant at = start.plus(step.multipliedBy(20)).plusSeconds(60);
+        for (String name : cluster.names()) {
+            Instant from = at.plusMillis(random.nextLong(step.toMillis()));
+            Instant to = from.plus(step.multipliedBy(6));
+            switch (fault) {
+                case CRASHES -> restart(name, from, to, cluster::crash);
+                case LOST_DISKS -> restart(name, from, to, cluster::loseDisk);
+                case CUT_OFF -> cutOff(name, from, to);
+                case OTHER_SENDER_LAGS -> punctual.stall(from, to);
+            }
+            at = to.plus(step.multipliedBy(8)).plusSeconds(random.nextInt(10, 30));
+        }
+        int periods = (int) Duration.between(start, at).dividedBy(step) / PERIOD + 1;
+        scrape(punctual, new SimSender(cluster, random.split()), start, step, periods * PERIOD);
+        cluster.time.advance(step.multipliedBy((long) periods * PERIOD).plusSeconds(20));
+
+        assertThat(alerts("Errors"))
+                .extracting(each -> each.labels().get("host"))
+                .containsOnly("real");
+        assertThat(cluster.live().values())
+                .allSatisfy(member ->
+                        assertThat(member.read(Matcher.equal("alertname", "Behind"), 0))
+                                .as("the record of an alert on the age, on %s", member.name())
+                                .isNotEmpty()
+                                .noneMatch(each -> Double.isNaN(each.value())));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    @Tag("soak")
+    void manySeedsPass(long seed) {
+        var random = new SplittableRandom(seed);
+        onlyRealIncidentsPage(
+                Fault.values()[random.nextInt(Fault.values().length)],
+                random.nextBoolean() ? 2 : 15,
+                random.nextBoolean(),
+                seed);
+    }
+
+    static LongStream manySeedsPass() {
+        long first = Long.getLong("tocsin.seed", 0);
+        return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 200));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void anIncidentInTheExportersBacklogPagesWithTheTimesOfPrometheus(int batch) {
+        var random = new SplittableRandom(0);
+        Duration step = Duration.ofSeconds(15);
+        Instant start = start(random, 15, false);
+        var sender = new SimSender(cluster, random.split());
+        for (int i = 0; i < 80; i++) {
+            Instant at = start.plus(step.multipliedBy(i));
+            sender.send(at, List.of(sample("up", "prometheus", at, 1)));
+            sender.send(
+                    start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
+                    List.of(
+                            errors(
+                                    "real",
+                                    at.minus(step.multipliedBy(AGE)),
+                                    i >= 30 && i < 30 + INCIDENT)));
+        }
+        sender.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
+        cluster.time.advance(step.multipliedBy(80));
+
+        assertThat(alerts("Errors"))
+                .extracting(each -> each.end().isPresent())
+                .containsExactly(false, true);
+        assertThat(alerts("Errors").getFirst().start())
+                .isBetween(start.plus(step.multipliedBy(37)), start.plus(step.multipliedBy(39)));
+    }
+
+    /// Returns when the senders begin.
+    private Instant start(SplittableRandom random, int seconds, boolean perSource) {
+        cluster = new SimCluster(random.split(), 3);
+        cluster.setup.configuration =
+                SimSetup.configuration(
+                        ROUTES,
+                        perSource ? PER_SOURCE : "{}",
+                        RULES.formatted(seconds, 2 * SPIKE * seconds, AGE * seconds / 2));
+        cluster.setup.notifiers = Judge.Received.into(received, cluster);
+        cluster.startAll();
+        return cluster.time.now().plusSeconds(20);
+    }
+
+    private void restart(String name, Instant from, Instant to, Consumer<String> kill) {
+        cluster.at(from, () -> kill.accept(name));
+        cluster.at(to, () -> cluster.start(name));
+    }
+
+    private void cutOff(String name, Instant from, Instant to) {
+        cluster.at(
+                from,
+                () -> {
+                    cluster.isolate(name);
+                    cluster.outOfService.add(name);
+                });
+        cluster.at(
+                to,
+                () -> {
+                    cluster.heal();
+                    cluster.outOfService.clear();
+                });
+    }
+
+    private static void scrape(
+            SimSender punctual, SimSender exporter, Instant start, Duration step, int steps) {
+        for (int i = 0; i < steps; i++) {
+            Instant at = start.plus(step.multipliedBy(i));
+            Instant old = at.minus(step.multipliedBy(AGE));
+            int round = i;
+            punctual.send(at.plusSeconds(1), List.of(sample("up", "prometheus", at, 1)));
+            exporter.send(
+                    at,
+                    IntStream.range(0, PERIOD)
+                            .mapToObj(host ->
+                                    errors("h" + host, old, (round + host) % PERIOD < SPIKE))
+                            .toList());
+            exporter.send(at, List.of(errors("real", old, i % PERIOD < INCIDENT)));
+        }
+    }
+
+    private static Sample errors(String host, Instant at, boolean many) {
+        return sample("cloud_errors", host, at, many ? 200 : 1);
+    }
+
+    private static Sample sample(String metric, String host, Instant at, double value) {
+        return new Sample(
+                Labels.of("__name__", metric, "cluster", "eu", "host", host),
+                at.toEpochMilli(),
+                value);
+    }
+
+    private List<Judge.Entry> alerts(String name) {
+        return received.stream()
+                .flatMap(each -> each.alerts().stream())
+                .filter(each -> each.labels().get("alertname").equals(name))
+                .toList();
+    }
+}
