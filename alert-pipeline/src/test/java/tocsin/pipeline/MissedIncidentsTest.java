@@ -589,6 +589,20 @@ final class MissedIncidentsTest {
         assertThat(received).containsExactly("Host 120");
     }
 
+    @Test
+    void norDoesThatVersionInhibitAMissedIncident() {
+        Member a = start("a");
+        advanceTo(100);
+        send(a, firing("Site", 100));
+        advanceTo(160);
+
+        a.pipeline.hold(List.of(ended("Site", 0, 60)));
+        missed(a, ended("Host", 105, 150));
+        advanceTo(300);
+
+        assertThat(received).contains("Host 105");
+    }
+
     /// Rules cannot tell yet whether it has ended, because other samples are still missing.
     @Test
     void anIncidentThatIsHeldFromItsArrivalIsNotifiedAndInhibitsNothing() {

@@ -161,13 +161,15 @@ public final class Holds {
         });
     }
 
-    /// The end that a stored alert would get, if it is held.
+    /// The end that a stored alert would get, if it is held. That is never before its start, which
+    /// the other side of a partition may have set.
     public Optional<Instant> endOf(Alert stored) {
         return of(stored.labels())
                 .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
                 .filter(hold -> !stored.startsAt().isAfter(hold.updatedAt()))
                 .flatMap(Hold::end)
-                .filter(_ -> !stored.isResolved(clock.instant()));
+                .filter(_ -> !stored.isResolved(clock.instant()))
+                .map(end -> Instants.later(end, stored.startsAt()));
     }
 
     public boolean isHeld(Alert stored) {

@@ -103,6 +103,7 @@ final class MemberScenarioTest {
                     PARTITION       | 329137 | a minority gets every second sample of a subquery
                     PARTITION       | 329245 | a minority gets every third sample
                     PARTITION       | 331036 | the sides' extra pages inhibit from different starts
+                    PARTITION       | 360156 | a stored alert begins after the end of its hold
                     PARTITION       | 936061 | a minority continues an incident that was resolved
                     PARTITION       | 937039 | a returning member's results precede the evaluation
                     PARTITION       | 943076 | a merge loses when an extra page muted a resolution
