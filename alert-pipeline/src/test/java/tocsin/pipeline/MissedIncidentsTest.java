@@ -661,6 +661,25 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).isEmpty();
     }
 
+    /// The other side of a partition has held the incident that this one resolved.
+    @Test
+    void aHeldAlertIsNotNotifiedForAnIncidentThatItsRoutesHaveGot() {
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(100);
+        send(a, ended("Disk", 0, 80));
+        advanceTo(400);
+
+        hold(a, "Disk", 0, 20);
+        advanceTo(401);
+        send(a, firing("Disk", 0));
+        hold(a, "Disk", 0, 80);
+        a.pipeline.rewound(List.of(ended("Disk", 0, 80)));
+        world.advance(200);
+
+        assertThat(received).containsExactly("Disk 0", "Disk 0-80");
+    }
+
     @Test
     void aBlipAfterSuchAnIncidentIsHeldAsUsual() {
         Member a = start("a");

@@ -241,11 +241,9 @@ final class HiddenIncidents {
     private List<Occurrence> unnotified(Alert stored, Predicate<Period> selected) {
         Occurrences known = parts.unnotified().of(stored.fingerprint());
         if (!stored.isResolved(parts.loop().now())) {
-            Period time = Period.of(soFar(stored));
-            if (selected.test(time)) {
-                known =
-                        known.with(
-                                new Occurrence(time, Set.copyOf(progress.unawareRoutes(stored))));
+            Alert soFar = soFar(stored);
+            if (selected.test(Period.of(soFar))) {
+                known = known.with(new Occurrence(Period.of(soFar), routesThatLack(soFar)));
             }
         }
         return known.unnotified().stream()
