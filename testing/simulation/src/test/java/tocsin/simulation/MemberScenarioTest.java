@@ -99,11 +99,13 @@ final class MemberScenarioTest {
                     PARTITION       |  11105 | a member that is cut off skips the end of an alert
                     PARTITION       |  13168 | an extra page reopens a notified incident
                     PARTITION       |  13179 | an alert's state reaches a member before its ledger
+                    PARTITION       | 162073 | a minority's incident arrives before any rewind is due
                     PARTITION       | 328191 | a wrong hold ends before the rewind
                     PARTITION       | 329137 | a minority gets every second sample of a subquery
                     PARTITION       | 329245 | a minority gets every third sample
                     PARTITION       | 331036 | the sides' extra pages inhibit from different starts
                     PARTITION       | 360156 | a stored alert begins after the end of its hold
+                    PARTITION       | 363027 | a minority holds an incident that the routes have got
                     PARTITION       | 936061 | a minority continues an incident that was resolved
                     PARTITION       | 937039 | a returning member's results precede the evaluation
                     PARTITION       | 943076 | a merge loses when an extra page muted a resolution

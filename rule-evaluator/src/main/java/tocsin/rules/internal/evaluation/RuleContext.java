@@ -21,6 +21,7 @@ import tocsin.rules.internal.replicated.GroupCheckpointSchema;
 import tocsin.rules.internal.replicated.GroupProgress;
 import tocsin.rules.internal.replicated.Ledger;
 import tocsin.rules.internal.replicated.LedgerSchema;
+import tocsin.rules.internal.replicated.RivalChanges;
 import tocsin.rules.internal.replicated.RuleStates;
 import tocsin.rules.internal.replicated.RulesVersionSchema;
 import tocsin.rules.internal.state.AlertBatch;
@@ -50,6 +51,7 @@ public record RuleContext(
         TemplateExpander templates,
         AlertingRules alerting,
         StoredAlerts stored,
+        RivalChanges rivals,
         GroupProgress progress,
         Permits permits,
         TeamQueries teamQueries,
@@ -83,6 +85,8 @@ public record RuleContext(
                 around.templates(),
                 new AlertingRules(states, timelines, ledger, memory, config::settings),
                 new StoredAlerts(states, timelines, ledger),
+                new RivalChanges(
+                        around.ownership().self(), loop::now, stateMap, timelineMap, ledgerMap),
                 new GroupProgress(
                         replication.open(new RuleGroupSchema(), loop),
                         replication.open(new GroupCheckpointSchema(), loop),

@@ -234,6 +234,13 @@ final class RewindQueue {
         }
     }
 
+    /// Whether this member runs a rule that can be rewound.
+    boolean evaluates(String ruleKey) {
+        return index.get(ruleKey)
+                .filter(entry -> scheduler(entry).evaluates(entry.rule()))
+                .isPresent();
+    }
+
     boolean contains(String ruleKey) {
         return lanes.values().stream().anyMatch(marks -> marks.byRule.containsKey(ruleKey));
     }

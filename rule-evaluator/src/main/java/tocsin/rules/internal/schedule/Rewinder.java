@@ -2,11 +2,13 @@ package tocsin.rules.internal.schedule;
 
 import static tocsin.duration.internal.Instants.earlier;
 
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
+import tocsin.rules.RuleAlertKey;
 import tocsin.rules.RuleManager;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.PushedExpression;
@@ -160,6 +162,7 @@ final class Rewinder implements LateSamples {
         this.isolation = new Isolation(context, cluster, arrivals, this::markAll);
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.resumesAt = loop.monotonicNanos();
+        context.rivals().follow(queue::evaluates);
         cluster.watch(() -> loop.surely(this::onMembersChanged));
     }
 
@@ -243,6 +246,11 @@ final class Rewinder implements LateSamples {
     public boolean awaitsRewind(Rule rule) {
         noticeLateSamples();
         return queue.contains(rule.key()) || isRunning(rule.key());
+    }
+
+    @Override
+    public boolean isContested(Rule rule, Fingerprint alert) {
+        return context.rivals().contains(new RuleAlertKey(rule.key(), alert));
     }
 
     @Override

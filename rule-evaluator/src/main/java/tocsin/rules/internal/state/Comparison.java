@@ -32,7 +32,7 @@ final class Comparison {
     private final Duration resendDelay;
     private final Set<Labels> overdue;
     private final AlertBatch batch;
-    private final boolean superseded;
+    private final Predicate<Fingerprint> superseded;
     private final boolean inMajority;
 
     /// Whether the open alerts are refreshed that have no send time of their own.
@@ -54,7 +54,9 @@ final class Comparison {
         this.resendDelay = resendDelay;
         this.overdue = inputs.alerts();
         this.batch = batch;
-        this.superseded = situation.occasion() != Sender.Occasion.REWIND && late.awaitsRewind(rule);
+        boolean rewound = situation.occasion() == Sender.Occasion.REWIND;
+        boolean awaitsRewind = !rewound && late.awaitsRewind(rule);
+        this.superseded = alert -> awaitsRewind || (!rewound && late.isContested(rule, alert));
         this.inMajority = late.isInMajority();
         this.keepsAlive =
                 situation.occasion() != Sender.Occasion.CATCH_UP
@@ -108,7 +110,7 @@ final class Comparison {
         Fingerprint id = alert.labels().fingerprint();
         List<LedgerEntry> entries = ledger.of(rule.key(), id);
         Sender.Input input =
-                superseded
+                superseded.test(id)
                         ? Sender.Input.SUPERSEDED
                         : overdue.contains(alert.labels())
                                 ? Sender.Input.OVERDUE

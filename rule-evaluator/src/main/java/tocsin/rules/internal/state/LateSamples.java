@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
@@ -24,6 +25,11 @@ public interface LateSamples {
 
     /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
     default boolean awaitsRewind(Rule rule) {
+        return false;
+    }
+
+    /// Whether another member has just changed an alert of a rule that this one evaluates.
+    default boolean isContested(Rule rule, Fingerprint alert) {
         return false;
     }
 

@@ -54,7 +54,8 @@ final class Sender {
     enum Input {
         COMPLETE,
         OVERDUE,
-        /// A rewind is about to replace the fold, and will send what has ended.
+        /// A rewind is about to replace the fold, or the other side of a partition just has. The
+        /// rewind will send what has ended.
         SUPERSEDED
     }
 
@@ -258,10 +259,11 @@ final class Sender {
         Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
         Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
         boolean extra = end.equals(entry.withdrawnEnd());
+        boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
         // An extra page must not overtake a real incident.
         Optional<Held> hold =
                 hold(end, before)
-                        .filter(_ -> input != Input.COMPLETE || isEndInDoubt(before, own))
+                        .filter(_ -> input != Input.COMPLETE || (before.isPresent() && pending))
                         .filter(_ -> !extra || fold.ended().stream().noneMatch(this::isUnknown));
         if (hold.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
@@ -273,15 +275,6 @@ final class Sender {
                     new Closed(end, extra));
             sendMissed(Kind.MISSED);
         }
-    }
-
-    /// A hold lasts while the alert is pending. One begins if an evaluation finds an open alert
-    /// pending or unknown: a partition's other side has replaced its state, and a rewind follows.
-    private boolean isEndInDoubt(Optional<Held> before, List<Span> own) {
-        boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
-        return before.isPresent()
-                ? pending
-                : situation.occasion() != Occasion.REWIND && (pending || own.isEmpty());
     }
 
     private Instant endWithoutIncident(LedgerEntry entry, Optional<Held> before) {

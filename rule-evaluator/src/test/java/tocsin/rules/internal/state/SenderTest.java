@@ -33,9 +33,10 @@ class SenderTest {
                     none    | 10-80 | open   | OVERDUE    | OPEN 10 Held
                     none    | 10-40 | open   | OVERDUE    | RESOLVED 10 Closed
                     pending | 10-40 | open   | SUPERSEDED | OPEN 10 Held
-                    pending | 10-80 | open   | COMPLETE   | OPEN 10 Held
-                    pending |       | open   | COMPLETE   | OPEN 10 Held
-                    none    |       | open   | COMPLETE   | OPEN 10 Held
+                    pending | 10-80 | open   | COMPLETE   | RESOLVED 10 Closed
+                    pending | 10-80 | open   | SUPERSEDED | OPEN 10 Held
+                    pending |       | open   | SUPERSEDED | OPEN 10 Held
+                    none    |       | open   | SUPERSEDED | OPEN 10 Held
                     none    |       | held   | COMPLETE   | RESOLVED 10 Closed
                     pending | 10-50 | held   | COMPLETE   | OPEN 10 Held
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
