@@ -244,7 +244,13 @@ final class Judge {
                 report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
             }
         }
-        if (own.stream().filter(page -> !isOnlyClosedBy(page, incident)).count() > 1
+        if (own.stream()
+                                .filter(page -> !isOnlyClosedBy(page, incident))
+                                .filter(page ->
+                                        !beganInPartition(
+                                                incident.labels(), incident.end(), page.opened()))
+                                .count()
+                        > 1
                 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
@@ -425,19 +431,22 @@ final class Judge {
         }
     }
 
-    /// Whether the second notification is that of a new incident. It can have the start of the last
-    /// one, if one side of a partition has held that until the alert fired again.
     private boolean beganAgainInPartition(Received first, Received second) {
+        return second.alerts().stream()
+                .anyMatch(alert ->
+                        alert.end().isEmpty()
+                                && beganInPartition(alert.labels(), first.at(), second.at()));
+    }
+
+    /// Whether a new incident began in a partition, between two times. It can have the start of the
+    /// last one, if one side has held that until the alert fired again.
+    private boolean beganInPartition(Labels alert, Instant from, Instant to) {
         return incidents.stream()
-                .filter(each ->
-                        each.start().isAfter(first.at())
-                                && each.start().isBefore(second.at())
-                                && isPartitioned(each.start(), Duration.ZERO))
                 .anyMatch(each ->
-                        second.alerts().stream()
-                                .anyMatch(alert ->
-                                        alert.end().isEmpty()
-                                                && alert.labels().equals(each.labels())));
+                        each.labels().equals(alert)
+                                && each.start().isAfter(from)
+                                && each.start().isBefore(to)
+                                && isPartitioned(each.start(), Duration.ZERO));
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
