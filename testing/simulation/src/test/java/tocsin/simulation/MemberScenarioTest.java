@@ -100,6 +100,8 @@ final class MemberScenarioTest {
                     PARTITION       |  13168 | an extra page reopens a notified incident
                     PARTITION       |  13179 | an alert's state reaches a member before its ledger
                     PARTITION       | 162073 | a minority's incident arrives before any rewind is due
+                    PARTITION       | 262176 | an inhibited incident has the start of the last
+                    PARTITION       | 262183 | a minority's later timer replaces the majority's
                     PARTITION       | 328191 | a wrong hold ends before the rewind
                     PARTITION       | 329137 | a minority gets every second sample of a subquery
                     PARTITION       | 329245 | a minority gets every third sample

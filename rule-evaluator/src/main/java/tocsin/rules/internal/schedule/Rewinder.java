@@ -339,6 +339,9 @@ final class Rewinder implements LateSamples {
         lanes.values()
                 .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
         List<Lane> due = lanes.values().stream().filter(Lane::isDue).toList();
+        if (!due.isEmpty()) {
+            context.rivals().drainLostStarts(queue::mark);
+        }
         if (lanes.isEmpty() || !due.isEmpty()) {
             arrivals.backlogs().sweep(loop.now().toEpochMilli());
             noticeLateSamples();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.replica.ReplicatedMap;
@@ -18,6 +19,8 @@ import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -48,8 +51,12 @@ final class RivalChangesTest {
         }
 
         void evaluate() {
+            evaluate(start);
+        }
+
+        void evaluate(Instant activeAt) {
             Optional<AlertState> firing =
-                    Optional.of(new AlertState.Firing(start, start, Optional.empty()));
+                    Optional.of(new AlertState.Firing(activeAt, activeAt, Optional.empty()));
             MapWrites.put(
                     states,
                     ALERT,
@@ -95,6 +102,24 @@ final class RivalChangesTest {
 
         assertThat(owner.rivals.contains(ALERT)).isFalse();
         assertThat(peer.rivals.contains(ALERT)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStartIsLostUnlessThePeerKnowsItsEpisode(boolean known) {
+        owner.evaluate();
+        loop.advance(Duration.ofSeconds(10));
+        peer.evaluate(start.plusSeconds(5));
+        if (known) {
+            peer.endAnEpisode();
+        }
+        loop.advance(Duration.ofSeconds(1));
+
+        var lost = new ArrayList<Instant>();
+        owner.rivals.drainLostStarts((_, from) -> lost.add(from));
+        owner.rivals.drainLostStarts((_, from) -> lost.add(from));
+
+        assertThat(lost).isEqualTo(known ? List.of() : List.of(start));
     }
 
     /// Two members that both keep evaluating would otherwise hold each other's resolutions.
