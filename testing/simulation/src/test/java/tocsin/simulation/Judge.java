@@ -261,7 +261,8 @@ final class Judge {
     private boolean isOnlyClosedBy(Page page, Incident incident) {
         return page.opened().isBefore(incident.start())
                 && page.first().start().isBefore(page.last().start())
-                && mayBeInhibited(incident.labels(), page.opened(), incident.start())
+                && (mayBeInhibited(incident.labels(), page.opened(), incident.start())
+                        || isInhibitedByAPage(incident.labels(), page.opened(), incident.start()))
                 && received.stream()
                         .filter(each ->
                                 each.receiver().equals(page.receiver())
@@ -394,6 +395,21 @@ final class Judge {
     private boolean mayBeInhibited(Labels alert, Instant from, Instant to) {
         return sourcesOf(alert).stream()
                 .anyMatch(source -> source.start().isBefore(to) && source.end().isAfter(from));
+    }
+
+    /// Likewise, by an alert that has paged, even if that page was extra.
+    private boolean isInhibitedByAPage(Labels alert, Instant from, Instant to) {
+        return alert.get(Labels.ALERT_NAME).equals(MemberScenario.INHIBITED)
+                && pages.stream()
+                        .filter(page ->
+                                page.first()
+                                        .labels()
+                                        .get(Labels.ALERT_NAME)
+                                        .equals(MemberScenario.INHIBITING))
+                        .anyMatch(page ->
+                                page.receiver().equals("fast")
+                                        && page.opened().isBefore(to)
+                                        && page.closed().isAfter(from));
     }
 
     private Instant dueBy(Instant incidentEnd, Duration delay) {

@@ -56,6 +56,7 @@ final class MemberScenarioTest {
                     LAG             |    120 | an extra page mutes a resolution
                     LAG             |    123 | an extra page mutes a resolution
                     LAG             |  29050 | a log entry arrives before its alert
+                    LAG             | 265008 | an extra page mutes one incident's end and the next
                     LAG             | 520188 | a second extra page mutes that resolution again
                     LAG             | 641125 | a resolution is under way as its incident is judged
                     LAG             | 650065 | a muted resolution has joined a later incident
