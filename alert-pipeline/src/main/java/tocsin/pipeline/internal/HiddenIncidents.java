@@ -15,6 +15,7 @@ import tocsin.routing.Route;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,14 +53,38 @@ final class HiddenIncidents {
     }
 
     /// Call it before a rule's alert is resolved or held. One that has ended before its update time
-    /// has inhibited for too long.
+    /// has inhibited for too long. One that has expired meanwhile, as an inhibited alert does while
+    /// all members are down, is on record for too long.
     void ends(Alert ended) {
+        if (parts.routing().get().canBeInhibited(ended)
+                && !parts.holds().isSource(ended.labels())) {
+            expiryOf(ended).ifPresent(expiry -> parts.holds().skip(ended, expiry));
+        }
         firedSoFar(ended)
                 .filter(_ -> parts.holds().isSource(ended.labels()))
                 .filter(_ -> ended.endsAt().isBefore(ended.updatedAt()))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .ifPresent(source ->
                         parts.holds().withoutGaps(source).forEach(parts.rechecks()::doubt));
+    }
+
+    /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on
+    /// record beyond the time at which its rule reports that end.
+    private Optional<Instant> expiryOf(Alert ended) {
+        Stream<Period> stored =
+                Optional.ofNullable(parts.alerts().get(ended.fingerprint()))
+                        .filter(each -> each.isExpired(parts.loop().now()))
+                        .map(Period::of)
+                        .stream();
+        Stream<Period> recorded =
+                parts.unnotified().of(ended.fingerprint()).sent().stream()
+                        .map(Occurrence::time)
+                        .filter(time -> time.end().isAfter(ended.updatedAt()));
+        return Stream.concat(stored, recorded)
+                .filter(Period.of(ended)::overlaps)
+                .map(Period::end)
+                .filter(ended.endsAt()::isBefore)
+                .max(Comparator.naturalOrder());
     }
 
     /// Call it before the alert store gets a resolution.

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -61,6 +62,20 @@ public final class Holds {
     /// Holds an alert, given with the end that it would get.
     void hold(Alert ended) {
         put(ended, Optional.of(ended.endsAt()), gapsOf(ended.labels()));
+    }
+
+    /// Records that an alert did not fire from its end until a later time.
+    void skip(Alert ended, Instant until) {
+        var gap = new Period(ended.endsAt(), until);
+        List<Period> gaps = gapsOf(ended.labels());
+        if (!gaps.contains(gap)) {
+            put(
+                    ended,
+                    of(ended.labels()).flatMap(Hold::end),
+                    Stream.concat(gaps.stream(), Stream.of(gap))
+                            .sorted(Comparator.comparing(Period::start))
+                            .toList());
+        }
     }
 
     /// Ends the hold of an alert if this is a later version that fires.

@@ -1,0 +1,121 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+
+/// All members are down for minutes, in which inhibiting and inhibited incidents begin and end.
+final class DowntimeTest {
+    private static final Duration STEP = Duration.ofSeconds(15);
+    private static final int SITES = 8;
+
+    /// In steps. A site is down once in each period, and its host in the middle of that time.
+    private static final int PERIOD = 32;
+
+    private static final int OUTAGE = 8;
+    private static final int STEPS = 56;
+
+    private static final String ROUTES =
+            """
+            route: {receiver: pager, group_by: ['...'], group_wait: 1s, group_interval: 15s}
+            inhibit_rules:
+              - {source_matchers: [alertname=SiteDown], target_matchers: [alertname=HostDown], equal: [site]}
+            receivers: [{name: pager, webhook_configs: [{url: 'http://receiver'}]}]
+            """;
+
+    private static final String RULES =
+            """
+            groups:
+              - name: sites
+                interval: 15s
+                rules:
+                  - {alert: SiteDown, expr: site_down == 1}
+                  - {alert: HostDown, expr: host_down == 1, for: 15s}
+            """;
+
+    private final List<Judge.Received> received = new ArrayList<>();
+    private SimCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5, 14})
+    void noInhibitedIncidentPagesAfterwards(long seed) {
+        var random = new SplittableRandom(seed);
+        cluster = new SimCluster(random.split(), 3);
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, "{}", RULES);
+        cluster.setup.notifiers = Judge.Received.into(received, cluster);
+        cluster.startAll();
+        Instant start = cluster.time.now().plusSeconds(20);
+        Instant down = start.plusMillis(random.nextLong(200_000, 260_000));
+        Instant back = down.plusSeconds(random.nextInt(150, 280));
+        Instant resumed = back.plusMillis(random.nextLong(3_500, 12_000));
+        for (int site = 0; site < SITES; site++) {
+            var sender = new SimSender(cluster, random.split());
+            scrape(sender, site, start);
+            sender.stall(down.minusSeconds(1), resumed.plusMillis(random.nextLong(3_000)));
+        }
+        if (random.nextBoolean()) {
+            String victim = cluster.names().get(random.nextInt(3));
+            cluster.at(down.minusSeconds(165), () -> cluster.isolate(victim));
+            cluster.at(down.minusSeconds(30), cluster::heal);
+        }
+        cluster.at(down, () -> cluster.names().forEach(cluster::crash));
+        cluster.at(back, cluster::startAll);
+        cluster.time.advance(STEP.multipliedBy(STEPS));
+
+        assertThat(received)
+                .as("down from %s to %s", down, back)
+                .filteredOn(each -> each.at().isAfter(down))
+                .extracting(each -> each.alerts().getFirst())
+                .filteredOn(each -> each.end().isEmpty())
+                .extracting(each -> each.labels().get("alertname"))
+                .containsOnly("SiteDown");
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    @Tag("soak")
+    void manySeedsPass(long seed) {
+        noInhibitedIncidentPagesAfterwards(seed);
+    }
+
+    static LongStream manySeedsPass() {
+        long first = Long.getLong("tocsin.seed", 0);
+        return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 200));
+    }
+
+    private static void scrape(SimSender sender, int site, Instant start) {
+        for (int step = 0; step < STEPS; step++) {
+            Instant at = start.plus(STEP.multipliedBy(step));
+            int phase = step < 4 * site ? OUTAGE : (step - 4 * site) % PERIOD;
+            sender.send(
+                    at.plusSeconds(5),
+                    List.of(
+                            sample("site_down", site, at, phase < OUTAGE),
+                            sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2)));
+        }
+    }
+
+    private static Sample sample(String metric, int site, Instant at, boolean down) {
+        return new Sample(
+                Labels.of("__name__", metric, "site", "s" + site), at.toEpochMilli(), down ? 1 : 0);
+    }
+}
