@@ -142,9 +142,13 @@ public final class AtomixLinks implements Links, AutoCloseable {
 
     @Override
     public int named() {
+        return seeds.named(address -> formerAddresses.isLeft(address, this::expected));
+    }
+
+    private Set<String> expected() {
         Set<String> expected = addresses();
         expected.addAll(membership.missing());
-        return seeds.named(address -> formerAddresses.isLeft(address, expected));
+        return expected;
     }
 
     @Override

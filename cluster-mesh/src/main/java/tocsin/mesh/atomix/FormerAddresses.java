@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// Remembers members' former addresses. A DNS cache, as in Kubernetes, returns them for a while
 /// after a pod has moved, and they must not count as missing members.
@@ -34,13 +35,18 @@ final class FormerAddresses {
         }
     }
 
-    /// Whether an address was used and has been vacated.
+    /// Whether an address was used and has been vacated. The members are read last, so that one
+    /// which is joining does not count as gone.
     ///
-    /// @param expected the addresses of live and failed members
-    boolean isLeft(String address, Set<String> expected) {
+    /// @param expected gives the addresses of live and failed members
+    boolean isLeft(String address, Supplier<Set<String>> expected) {
+        return wasUsed(address) && !expected.get().contains(address);
+    }
+
+    private boolean wasUsed(String address) {
         looking.lock();
         try {
-            return were.containsKey(address) && !expected.contains(address);
+            return were.containsKey(address);
         } finally {
             looking.unlock();
         }

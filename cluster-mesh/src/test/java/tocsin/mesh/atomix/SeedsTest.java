@@ -56,7 +56,23 @@ final class SeedsTest {
         var formerAddresses = new FormerAddresses("127.0.0.1:9098");
         formerAddresses.seen(List.of("127.0.0.1:9095", "127.0.0.1:9096"));
         Set<String> expected = Set.of("127.0.0.1:9096");
-        assertThat(seeds.named(address -> formerAddresses.isLeft(address, expected))).isEqualTo(2);
+        assertThat(seeds.named(address -> formerAddresses.isLeft(address, () -> expected)))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aMemberThatJoinsAsTheMembersAreReadHasNotLeft() {
+        var formerAddresses = new FormerAddresses("");
+
+        boolean left =
+                formerAddresses.isLeft(
+                        "127.0.0.1:9095",
+                        () -> {
+                            formerAddresses.seen(List.of("127.0.0.1:9095"));
+                            return Set.of();
+                        });
+
+        assertThat(left).isFalse();
     }
 
     private static Seeds joined(String... addresses) {
