@@ -8,9 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.labels.Labels;
-import tocsin.rules.SampleSink.Sample;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,12 +18,6 @@ import java.util.stream.LongStream;
 /// All members are down for minutes, in which inhibiting and inhibited incidents begin and end.
 final class DowntimeTest {
     private static final Duration STEP = Duration.ofSeconds(15);
-    private static final int SITES = 8;
-
-    /// In steps. A site is down once in each period, and its host in the middle of that time.
-    private static final int PERIOD = 32;
-
-    private static final int OUTAGE = 8;
     private static final int STEPS = 56;
 
     private static final String ROUTES =
@@ -67,7 +58,7 @@ final class DowntimeTest {
         Instant down = start.plusMillis(random.nextLong(200_000, 260_000));
         Instant back = down.plusSeconds(random.nextInt(150, 280));
         Instant resumed = back.plusMillis(random.nextLong(3_500, 12_000));
-        for (int site = 0; site < SITES; site++) {
+        for (int site = 0; site < SiteOutages.SITES; site++) {
             var sender = new SimSender(cluster, random.split());
             scrape(sender, site, start);
             sender.stall(down.minusSeconds(1), resumed.plusMillis(random.nextLong(3_000)));
@@ -105,17 +96,7 @@ final class DowntimeTest {
     private static void scrape(SimSender sender, int site, Instant start) {
         for (int step = 0; step < STEPS; step++) {
             Instant at = start.plus(STEP.multipliedBy(step));
-            int phase = step < 4 * site ? OUTAGE : (step - 4 * site) % PERIOD;
-            sender.send(
-                    at.plusSeconds(5),
-                    List.of(
-                            sample("site_down", site, at, phase < OUTAGE),
-                            sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2)));
+            sender.send(at.plusSeconds(5), SiteOutages.scrape(site, step, at));
         }
-    }
-
-    private static Sample sample(String metric, int site, Instant at, boolean down) {
-        return new Sample(
-                Labels.of("__name__", metric, "site", "s" + site), at.toEpochMilli(), down ? 1 : 0);
     }
 }

@@ -8,9 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.labels.Labels;
-import tocsin.rules.SampleSink.Sample;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,12 +19,6 @@ import java.util.stream.LongStream;
 /// samples. Rules and routes are so fast that something happens in every second of its return.
 final class RejoinTest {
     private static final Duration STEP = Duration.ofSeconds(2);
-    private static final int SITES = 8;
-
-    /// In steps. A site is down once in each period, and its host in the middle of that time.
-    private static final int PERIOD = 32;
-
-    private static final int OUTAGE = 8;
     private static final int STEPS = 56;
 
     private static final String ROUTES =
@@ -87,11 +78,13 @@ final class RejoinTest {
                 .as("healed at %s", healed)
                 .filteredOn(each -> alertOf(each).labels().get("alertname").equals("HostDown"))
                 .isEmpty();
-        for (int site = 0; site < SITES; site++) {
-            for (int first = 4 * site; first + OUTAGE < STEPS; first += PERIOD) {
+        for (int site = 0; site < SiteOutages.SITES; site++) {
+            for (int first = 4 * site;
+                    first + SiteOutages.OUTAGE < STEPS;
+                    first += SiteOutages.PERIOD) {
                 Instant from = start.plus(STEP.multipliedBy(first));
                 List<Judge.Received> during =
-                        between(from, from.plus(STEP.multipliedBy(OUTAGE)), site);
+                        between(from, from.plus(STEP.multipliedBy(SiteOutages.OUTAGE)), site);
                 assertThat(during.stream().dropWhile(each -> alertOf(each).start().isBefore(from)))
                         .as(
                                 "the outage of site %d from %s; %s healed at %s",
@@ -115,23 +108,15 @@ final class RejoinTest {
     }
 
     private void scrape(Instant start, SplittableRandom random) {
-        for (int site = 0; site < SITES; site++) {
+        for (int site = 0; site < SiteOutages.SITES; site++) {
             var sender = new SimSender(cluster, random.split());
             for (int step = -5; step < STEPS; step++) {
                 Instant at = start.plus(STEP.multipliedBy(step));
-                int phase = step < 4 * site ? OUTAGE : (step - 4 * site) % PERIOD;
                 sender.send(
                         at.plusMillis(random.nextLong(100, 2_000)),
-                        List.of(
-                                sample("site_down", site, at, phase < OUTAGE),
-                                sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2)));
+                        SiteOutages.scrape(site, step, at));
             }
         }
-    }
-
-    private static Sample sample(String metric, int site, Instant at, boolean down) {
-        return new Sample(
-                Labels.of("__name__", metric, "site", "s" + site), at.toEpochMilli(), down ? 1 : 0);
     }
 
     private List<Judge.Received> between(Instant from, Instant to, int site) {
