@@ -12,6 +12,8 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
     enum Kind {
         LAG(Duration.ofSeconds(60)),
         DOWNTIME(Duration.ofSeconds(30)),
+        /// No member runs. Each also has its own downtime.
+        ALL_DOWN(Duration.ofSeconds(60)),
         PARTITION(Duration.ofSeconds(60)),
         STARVATION(Duration.ofSeconds(60)),
         /// One pause of a starved member that is long enough for its peers to drop it.
@@ -47,7 +49,7 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
     /// Whether a notification that arrived at this time may be sent again.
     boolean excusesRepeating(String sender, Instant arrived) {
         return switch (kind) {
-            case LAG, STARVATION -> false;
+            case LAG, ALL_DOWN, STARVATION -> false;
             // It was in flight when its sender stopped.
             case DOWNTIME, PAUSE ->
                     sender.equals(subject)

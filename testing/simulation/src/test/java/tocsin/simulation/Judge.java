@@ -413,7 +413,20 @@ final class Judge {
     }
 
     private Instant dueBy(Instant incidentEnd, Duration delay) {
-        return deadline(incidentEnd.plus(tolerance).plus(EVALUATION_INTERVAL), delay);
+        return deadline(
+                toleranceFrom(incidentEnd).plus(tolerance).plus(EVALUATION_INTERVAL), delay);
+    }
+
+    /// The tolerance of an alert that ends while no member runs begins when they are back.
+    private Instant toleranceFrom(Instant incidentEnd) {
+        return disturbances.stream()
+                .filter(each ->
+                        each.kind() == Disturbance.Kind.ALL_DOWN
+                                && each.from().minus(slack).isBefore(incidentEnd)
+                                && each.to().isAfter(incidentEnd))
+                .map(Disturbance::to)
+                .findFirst()
+                .orElse(incidentEnd);
     }
 
     /// Whether a member may have lacked samples at some time in a period. Its pages may be extra.

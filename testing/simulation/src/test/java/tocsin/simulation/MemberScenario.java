@@ -91,7 +91,9 @@ final class MemberScenario {
         /// For some minutes, one member runs only in short bursts.
         STARVATION,
         /// The members' clocks differ by up to four seconds.
-        CLOCK_SKEW;
+        CLOCK_SKEW,
+        /// All members are killed at once, and return within seconds of each other.
+        ALL_DOWN;
 
         private final Optional<Kind> untidy;
 
@@ -299,6 +301,7 @@ final class MemberScenario {
             case LOST_DISK -> restart(anyone(), within(200, 1_300), cluster::loseDisk);
             case STARVATION -> starve();
             case CLOCK_SKEW -> skewClocks();
+            case ALL_DOWN -> stopAll();
         }
     }
 
@@ -347,6 +350,20 @@ final class MemberScenario {
         at(to, () -> cluster.start(name));
         disturbances.add(new Disturbance(Disturbance.Kind.DOWNTIME, name, from, to));
         return to;
+    }
+
+    private void stopAll() {
+        Instant from = within(200, 850);
+        Instant back = from.plusSeconds(random.nextInt(65, 400));
+        Instant last = back;
+        for (String name : cluster.names()) {
+            Instant to = back.plusMillis(random.nextLong(5_000));
+            at(from, () -> cluster.crash(name));
+            at(to, () -> cluster.start(name));
+            disturbances.add(new Disturbance(Disturbance.Kind.DOWNTIME, name, from, to));
+            last = to.isAfter(last) ? to : last;
+        }
+        disturbances.add(new Disturbance(Disturbance.Kind.ALL_DOWN, "all", from, last));
     }
 
     private void partition() {

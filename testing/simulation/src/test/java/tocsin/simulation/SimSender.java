@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
 /// again until a member has accepted them.
 final class SimSender {
     private static final Duration BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
     private static final int MAX_SAMPLES = 100;
 
     private final SimCluster cluster;
@@ -69,7 +70,16 @@ final class SimSender {
     }
 
     private void attempt(List<Sample> batch) {
-        SimMember member = cluster.balance(random).orElseThrow();
+        cluster.balance(random)
+                .ifPresentOrElse(
+                        member -> write(member, batch),
+                        () ->
+                                cluster.time.after(
+                                        Duration.ofMillis(random.nextLong(MAX_BACKOFF.toMillis())),
+                                        () -> attempt(batch)));
+    }
+
+    private void write(SimMember member, List<Sample> batch) {
         CompletableFuture<?> response =
                 member.write(batch)
                         .thenAccept(refused -> {

@@ -97,17 +97,10 @@ final class TeamStory {
         cluster.at(
                 at,
                 () -> {
-                    SimMember member = cluster.balance(random).orElseThrow();
                     CompletableFuture<Boolean> stored =
-                            member.call(() ->
-                                    member.member().mesh().isSettled()
-                                            && member.member()
-                                                            .storedConfigs()
-                                                            .put(
-                                                                    key,
-                                                                    Content.of(text),
-                                                                    ConfigService.Edit.by("team"))
-                                                    != null);
+                            cluster.balance(random)
+                                    .map(member -> member.call(() -> store(member, key, text)))
+                                    .orElseGet(CompletableFuture::new);
                     cluster.time.after(
                             RETRY_INTERVAL,
                             () -> {
@@ -116,6 +109,14 @@ final class TeamStory {
                                 }
                             });
                 });
+    }
+
+    private static boolean store(SimMember member, DocumentKey key, String text) throws InterruptedException {
+        return member.member().mesh().isSettled()
+                && member.member()
+                                .storedConfigs()
+                                .put(key, Content.of(text), ConfigService.Edit.by("team"))
+                        != null;
     }
 
     List<Sample> samples() {
