@@ -1124,6 +1124,36 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
+    /// Host is inhibited, and expires at 340 while no member runs.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAlertThatExpiresInADowntimeCountsAsFiringUntilItsRealEnd(boolean inhibits) {
+        var hostInhibits =
+                new InhibitRule(
+                        "",
+                        List.of(Matcher.equal("alertname", inhibits ? "Host" : "Other")),
+                        List.of(Matcher.equal("alertname", "Disk")),
+                        List.of());
+        Member a = world.start("a", world.config(route, SITE_INHIBITS_HOST, hostInhibits));
+        send(a, firing("Site", 0));
+        advanceTo(100);
+        send(a, firing("Site", 0));
+        send(a, firing("Host", 100));
+        advanceTo(140);
+        a.kill();
+        advanceTo(500);
+        a = world.start("a", world.config(route, SITE_INHIBITS_HOST, hostInhibits));
+        advanceTo(505);
+
+        send(a, ended("Site", 0, 200));
+        send(a, ended("Host", 100, 180));
+        missed(a, ended("Disk", 220, 320));
+        world.advance(400);
+
+        assertThat(pagesOf("Host")).isEmpty();
+        assertThat(pagesOf("Disk")).containsExactly("Disk 220", "Disk 220-320");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anExpiredAlertThatWasNotifiedIsNotRepeatedForAnExtraPageThatHidPartOfIt(boolean restarts) {

@@ -56,8 +56,7 @@ final class HiddenIncidents {
     /// has inhibited for too long. One that has expired meanwhile, as an inhibited alert does while
     /// all members are down, is on record for too long.
     void ends(Alert ended) {
-        if (parts.routing().get().canBeInhibited(ended)
-                && !parts.holds().isSource(ended.labels())) {
+        if (takesPartInInhibition(ended)) {
             expiryOf(ended).ifPresent(expiry -> parts.holds().skip(ended, expiry));
         }
         firedSoFar(ended)
