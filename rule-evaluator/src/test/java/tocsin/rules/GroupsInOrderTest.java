@@ -3,7 +3,10 @@ package tocsin.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Sample;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Dependencies between groups, and concurrency within a group.
 class GroupsInOrderTest {
@@ -83,6 +87,33 @@ class GroupsInOrderTest {
         assertThat(seen.get("written")).containsExactlyInAnyOrder("a", "b", "c");
         world.loop.advance(Duration.ofSeconds(60));
         assertThat(world.evaluated).hasSize(4).last().asString().startsWith("a ");
+    }
+
+    /// The first may inhibit the others. It has a slow query, or waits for one.
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "recorded"})
+    void alertsAreSentInTheOrderOfTheirRules(String first) {
+        world.run(
+                """
+                groups:
+                - name: g
+                  interval: 10m
+                  rules:
+                  - {record: recorded, expr: x}
+                  - {alert: Site, expr: %s}
+                  - {alert: Host, expr: y}
+                  - {alert: Disk, expr: z}
+                """
+                        .formatted(first));
+        world.loop.advance(Duration.ofMinutes(20));
+        for (String each : List.of("x", "y", "z", "recorded")) {
+            world.result(each, Labels.of("l", each), 1);
+        }
+        Stream.of(4, 3, 2, 1).map(Duration::ofSeconds).forEach(world.delays::add);
+
+        world.loop.advance(Duration.ofMinutes(10));
+
+        assertThat(world.alerts).extracting(Alert::name).containsExactly("Site", "Host", "Disk");
     }
 
     @Test

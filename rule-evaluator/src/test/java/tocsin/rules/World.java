@@ -22,11 +22,13 @@ import tocsin.testkit.Skewed;
 import tocsin.yaml.Problems;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Queue;
 
 /// A rule engine in virtual time, over expressions whose results a test sets by hand. A restart
 /// keeps the replicated state and nothing else.
@@ -52,6 +54,10 @@ final class World implements Expressions, SampleSink, Replication {
     int failingQueries;
 
     Duration pace = Duration.ofSeconds(45);
+
+    /// How long the next queries and writes take, in place of the pace.
+    final Queue<Duration> delays = new ArrayDeque<>();
+
     RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
     final Map<String, Long> read = new HashMap<>();
 
@@ -68,7 +74,7 @@ final class World implements Expressions, SampleSink, Replication {
         var around =
                 new RuleManager.Surroundings(
                         member,
-                        task -> loop.after(slow ? pace : Duration.ZERO, task),
+                        task -> loop.after(nextDelay(), task),
                         this,
                         expressions,
                         this,
@@ -87,6 +93,10 @@ final class World implements Expressions, SampleSink, Replication {
         var opened = RuleManager.open(around, settings);
         loop.settle();
         return opened.join();
+    }
+
+    private Duration nextDelay() {
+        return delays.isEmpty() ? (slow ? pace : Duration.ZERO) : delays.remove();
     }
 
     private GroupOwnership ownership() {

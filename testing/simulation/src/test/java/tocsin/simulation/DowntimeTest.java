@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class DowntimeTest {
 
     private static final String ROUTES =
             """
-            route: {receiver: pager, group_by: ['...'], group_wait: 1s, group_interval: 15s}
+            route: {receiver: pager, group_by: ['...'], group_wait: %ds, group_interval: 15s}
             inhibit_rules:
               - {source_matchers: [alertname=SiteDown], target_matchers: [alertname=HostDown], equal: [site]}
             receivers: [{name: pager, webhook_configs: [{url: 'http://receiver'}]}]
@@ -47,11 +47,12 @@ final class DowntimeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {5, 14})
-    void noInhibitedIncidentPagesAfterwards(long seed) {
+    @CsvSource({"1, 5", "1, 14", "0, 1002"})
+    void noInhibitedIncidentPagesAfterwards(int groupWait, long seed) {
         var random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, "{}", RULES);
+        cluster.setup.configuration =
+                SimSetup.configuration(ROUTES.formatted(groupWait), "{}", RULES);
         cluster.setup.notifiers = Judge.Received.into(received, cluster);
         cluster.startAll();
         Instant start = cluster.time.now().plusSeconds(20);
@@ -85,7 +86,7 @@ final class DowntimeTest {
     @MethodSource
     @Tag("soak")
     void manySeedsPass(long seed) {
-        noInhibitedIncidentPagesAfterwards(seed);
+        noInhibitedIncidentPagesAfterwards(Math.floorMod(seed, 2), seed);
     }
 
     static LongStream manySeedsPass() {

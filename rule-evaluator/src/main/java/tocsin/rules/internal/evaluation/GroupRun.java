@@ -10,13 +10,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// One evaluation of a group. A rule starts when the rules that it depends on have written their
-/// results. Independent rules run concurrently, within the concurrency limit. Confined to the rules
-/// loop.
+/// results. Independent rules run concurrently, within the concurrency limit. As in Prometheus,
+/// alerts are sent in file order, so that none overtakes an earlier one that inhibits it. Confined
+/// to the rules loop.
 public final class GroupRun {
     private final RuleGroup group;
     private final RuleContext context;
@@ -27,6 +31,10 @@ public final class GroupRun {
     private final long startedNanos;
     private final BitSet begun = new BitSet();
     private final BitSet done = new BitSet();
+
+    /// The alerting rules that have begun and sent nothing yet, each with its result if it has one.
+    private final NavigableMap<Integer, Optional<Runnable>> unsent = new TreeMap<>();
+
     private final Predicate<Rule> permitted;
     private final boolean cutOff;
     private int running;
@@ -100,16 +108,23 @@ public final class GroupRun {
 
     private void pump() {
         var ready = new ArrayList<Integer>();
+        boolean earlierAlertWaits = false;
         for (int i = begun.nextClearBit(0);
                 i < group.rules().size();
                 i = begun.nextClearBit(i + 1)) {
-            if (isReady(i)) {
-                if (running > 0 && !context.permits().take()) {
-                    break;
-                }
-                begun.set(i);
-                running++;
-                ready.add(i);
+            boolean alerting = group.rules().get(i).isAlerting();
+            if (!isReady(i) || (alerting && earlierAlertWaits)) {
+                earlierAlertWaits |= alerting;
+                continue;
+            }
+            if (running > 0 && !context.permits().take()) {
+                break;
+            }
+            begun.set(i);
+            running++;
+            ready.add(i);
+            if (alerting) {
+                unsent.put(i, Optional.empty());
             }
         }
         ready.forEach(this::begin);
@@ -131,10 +146,25 @@ public final class GroupRun {
     private void begin(int index) {
         Rule rule = group.rules().get(index);
         new RuleRun(group, rule, tick, context, late, () -> isPermitted(rule), () -> ended(index))
-                .start();
+                .start(apply -> queried(index, apply));
+    }
+
+    private void queried(int index, Runnable apply) {
+        if (unsent.replace(index, Optional.of(apply)) == null) {
+            apply.run();
+        }
+        sendInOrder();
+    }
+
+    private void sendInOrder() {
+        while (!unsent.isEmpty() && unsent.firstEntry().getValue().isPresent()) {
+            unsent.pollFirstEntry().getValue().orElseThrow().run();
+        }
     }
 
     private void ended(int index) {
+        unsent.remove(index);
+        sendInOrder();
         done.set(index);
         running--;
         if (running > 0) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /// One evaluation of one rule. The query and the write run off the rules loop; state changes happen
@@ -79,7 +80,8 @@ final class RuleRun {
         this.startedNanos = context.loop().monotonicNanos();
     }
 
-    void start() {
+    /// @param inTurn runs the step that follows the query, on the rules loop
+    void start(Executor inTurn) {
         Optional<Instant> cutOff = late.cutOffSince();
         if (cutOff.isPresent() && rule.alertsOnPushedSamples()) {
             skipWhileCutOff(cutOff.get());
@@ -91,7 +93,8 @@ final class RuleRun {
         if (rule.state().hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
             rule.state().inherit(context.stored().series(rule, tick));
         }
-        context.teamQueries().submit(group.spec(), this::query);
+        context.teamQueries()
+                .submit(group.spec(), (share, finished) -> query(share, finished, inTurn));
     }
 
     /// Its samples would show every target as absent. A rewind follows when it is reached again.
@@ -112,7 +115,7 @@ final class RuleRun {
         context.loop().surely(done);
     }
 
-    private void query(Optional<String> share, Runnable finished) {
+    private void query(Optional<String> share, Runnable finished, Executor inTurn) {
         var query = new RuleQuery(group, rule, tick, context, late, memory);
         context.io()
                 .execute(() -> {
@@ -120,7 +123,7 @@ final class RuleRun {
                     context.loop()
                             .surely(() -> {
                                 finished.run();
-                                apply(outcome);
+                                inTurn.execute(() -> apply(outcome));
                             });
                 });
     }
