@@ -246,14 +246,25 @@ final class Judge {
         }
         if (own.stream()
                                 .filter(page -> !isOnlyClosedBy(page, incident))
-                                .filter(page ->
-                                        !beganInPartition(
-                                                incident.labels(), incident.end(), page.opened()))
+                                .filter(page -> !isForALaterIncident(page, incident))
                                 .count()
                         > 1
                 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
+    }
+
+    /// Whether a page has the start of an incident, but came while a later one fired. A partition
+    /// has then passed that start on, and holds may have passed it further.
+    private boolean isForALaterIncident(Page page, Incident incident) {
+        Duration delay = delayOf(page.receiver());
+        return beganInPartition(incident.labels(), incident.end(), page.opened())
+                && incidents.stream()
+                        .filter(each -> each.labels().equals(incident.labels()))
+                        .filter(each -> each.start().isAfter(incident.end()))
+                        .anyMatch(later ->
+                                page.opened().isAfter(later.start())
+                                        && page.opened().isBefore(deadline(later.end(), delay)));
     }
 
     /// Whether a page is that of an earlier incident, whose resolution was inhibited. As in

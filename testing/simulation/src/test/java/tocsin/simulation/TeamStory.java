@@ -111,7 +111,8 @@ final class TeamStory {
                 });
     }
 
-    private static boolean store(SimMember member, DocumentKey key, String text) throws InterruptedException {
+    private static boolean store(SimMember member, DocumentKey key, String text)
+            throws InterruptedException {
         return member.member().mesh().isSettled()
                 && member.member()
                                 .storedConfigs()
