@@ -154,6 +154,41 @@ final class OldTimestampsTest {
                 .isBetween(start.plus(step.multipliedBy(37)), start.plus(step.multipliedBy(39)));
     }
 
+    /// No punctual series shows that this sender has caught up.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void anIncidentInADowntimePagesIfItsSenderHasOnlyOldTimestamps(int batch) {
+        var random = new SplittableRandom(0);
+        Duration step = Duration.ofSeconds(15);
+        Instant start = start(random, 15, false);
+        var exporter = new SimSender(cluster, random.split());
+        cluster.setup.configuration =
+                SimSetup.configuration(
+                        ROUTES,
+                        "{}",
+                        "groups: [{name: cloud, interval: 15s, rules: [{alert: Errors, expr:"
+                                + " cloud_errors > 100, for: 2m}]}]");
+        cluster.at(start, () -> cluster.live().values().forEach(SimMember::reload));
+        for (int i = 0; i < 90; i++) {
+            Instant old = start.plus(step.multipliedBy(i - AGE));
+            exporter.send(
+                    start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
+                    List.of(errors("real", old, i >= 30 && i < 30 + INCIDENT)));
+        }
+        Instant down = start.plus(step.multipliedBy(27));
+        Instant back = start.plus(step.multipliedBy(60));
+        cluster.names().forEach(name -> restart(name, down, back, cluster::crash));
+        exporter.stall(down, back.plusSeconds(40));
+
+        cluster.time.advance(step.multipliedBy(90));
+
+        assertThat(alerts("Errors"))
+                .extracting(each -> each.end().isPresent())
+                .containsExactly(false, true);
+        assertThat(alerts("Errors").getFirst().start())
+                .isBetween(start.plus(step.multipliedBy(37)), start.plus(step.multipliedBy(39)));
+    }
+
     /// Returns when the senders begin.
     private Instant start(SplittableRandom random, int seconds, boolean perSource) {
         cluster = new SimCluster(random.split(), 3);

@@ -19,8 +19,8 @@ final class SteadyAge {
     private long pause = UNKNOWN;
 
     /// The last sample that had about the least age, the pause before it, and the highest age
-    /// since.
-    private long usualTimestamp;
+    /// since. The first delivery may be a backlog, so its first sample stands for it until the third.
+    private long usualTimestamp = Long.MAX_VALUE;
 
     private long usualPause = UNKNOWN;
     private long peak;
@@ -37,6 +37,7 @@ final class SteadyAge {
     OptionalLong add(long timestamp, long now, long interval, long jitter) {
         long age = now - timestamp;
         if (now - deliveredAt > interval / 2) {
+            usualPause = usualPause == UNKNOWN ? pause : usualPause;
             pause = now - deliveredAt;
             deliveredAt = now;
             previous = current;
@@ -45,7 +46,8 @@ final class SteadyAge {
         }
         current = Math.min(current, age);
         peak = Math.max(peak, age);
-        if (age > least + interval) {
+        usualTimestamp = Math.min(usualTimestamp, timestamp);
+        if (usualPause == UNKNOWN || !isKnown(interval) || age > least + interval) {
             return OptionalLong.empty();
         }
         OptionalLong backlog =
