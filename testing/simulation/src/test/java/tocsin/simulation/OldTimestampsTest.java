@@ -189,14 +189,15 @@ final class OldTimestampsTest {
                 .isBetween(start.plus(step.multipliedBy(37)), start.plus(step.multipliedBy(39)));
     }
 
-    /// Returns when the senders begin.
+    /// Returns when the senders begin. The threshold on the age leaves room for the longest settle
+    /// time, in which younger samples arrive.
     private Instant start(SplittableRandom random, int seconds, boolean perSource) {
         cluster = new SimCluster(random.split(), 3);
         cluster.setup.configuration =
                 SimSetup.configuration(
                         ROUTES,
                         perSource ? PER_SOURCE : "{}",
-                        RULES.formatted(seconds, 2 * SPIKE * seconds, AGE * seconds / 2));
+                        RULES.formatted(seconds, 2 * SPIKE * seconds, AGE * seconds / 3));
         cluster.setup.notifiers = Judge.Received.into(received, cluster);
         cluster.startAll();
         return cluster.time.now().plusSeconds(20);

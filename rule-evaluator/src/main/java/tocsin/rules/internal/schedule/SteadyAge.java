@@ -19,7 +19,8 @@ final class SteadyAge {
     private long pause = UNKNOWN;
 
     /// The last sample that had about the least age, the pause before it, and the highest age
-    /// since. The first delivery may be a backlog, so its first sample stands for it until the third.
+    /// since. The first delivery may be a backlog, so its first sample stands for it until the
+    /// third.
     private long usualTimestamp = Long.MAX_VALUE;
 
     private long usualPause = UNKNOWN;
