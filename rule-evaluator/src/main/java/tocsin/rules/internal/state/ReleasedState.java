@@ -38,7 +38,10 @@ final class ReleasedState {
         states.of(key)
                 .forEach((id, alert) -> {
                     Optional<AlertState> state = alert.state();
+                    AlertTimeline timeline = timelines.get(key, id);
+                    // Only an owner without timelines leaves nothing but the state to go by.
                     if (state.orElse(null) instanceof AlertState.Resolved over
+                            && timeline.updatedAt().isBefore(over.resolvedAt())
                             && alert.lastSentAt()
                                     .filter(sent -> !sent.isBefore(over.resolvedAt()))
                                     .isPresent()) {
@@ -68,7 +71,6 @@ final class ReleasedState {
                                                     firing.keptSince()));
                         }
                     }
-                    AlertTimeline timeline = timelines.get(key, id);
                     Optional<AlertTimeline.Hold> hold =
                             timeline.hold()
                                     .filter(held ->
