@@ -57,12 +57,6 @@ public final class DutySchema implements MapSchema<String, DutySchema.Shift> {
         };
     }
 
-    /// Older members may lack this map.
-    @Override
-    public boolean isAwaited() {
-        return false;
-    }
-
     @Override
     public Instant expiresAt(String member, Shift shift) {
         return shift.since().plus(KEPT);

@@ -100,6 +100,7 @@ final class MemberScenarioTest {
                     PARTITION       |  11105 | a member that is cut off skips the end of an alert
                     PARTITION       |  13168 | an extra page reopens a notified incident
                     PARTITION       |  13179 | an alert's state reaches a member before its ledger
+                    PARTITION       |  72355 | a minority's state claims that an incident was sent
                     PARTITION       | 162073 | a minority's incident arrives before any rewind is due
                     PARTITION       | 262176 | an inhibited incident has the start of the last
                     PARTITION       | 262183 | a minority's later timer replaces the majority's
@@ -128,6 +129,7 @@ final class MemberScenarioTest {
                     STARVATION      |1139261 | a recorded series misses a sample before a rewind
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
                     CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
+                    ALL_DOWN        | 172466 | a member starts before it has its peers' new statuses
                     """)
     @Tag("long")
     void regressionSeedsPass(Faults faults, long seed) {
