@@ -1124,6 +1124,24 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
+    /// Missed evaluations date their results as if they had run in time.
+    @Test
+    void anAlertPagesIfMissedEvaluationsShowAGapInItsInhibitor() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(100);
+        send(a, firing("Site", 0));
+        send(a, firing("Host", 100));
+        advanceTo(300);
+
+        send(a, ended("Site", 0, 200).heardAt(at(200)));
+        send(a, firing("Site", 260));
+        send(a, firing("Host", 100));
+        world.advance(60);
+
+        assertThat(pagesOf("Host")).containsExactly("Host 100");
+    }
+
     /// Host is inhibited, and expires at 340 while no member runs.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

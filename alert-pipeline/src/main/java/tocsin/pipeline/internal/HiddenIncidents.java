@@ -37,6 +37,9 @@ import java.util.stream.Stream;
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
+    /// The result of an evaluation arrives within this time of it, unless that had been missed.
+    private static final Duration EVALUATION_DELAY = Duration.ofSeconds(30);
+
     /// Muting is reported by cause, and a route that has had its turn is closest to a time
     /// interval.
     private static final Skip NOTIFIED =
@@ -52,19 +55,25 @@ final class HiddenIncidents {
         this.past = past;
     }
 
-    /// Call it before a rule's alert is resolved or held. One that has ended before its update time
-    /// has inhibited for too long. One that has expired meanwhile, as an inhibited alert does while
-    /// all members are down, is on record for too long.
+    /// Call it before a rule's alert is resolved or held. One whose end is late has inhibited for
+    /// too long. One that has expired meanwhile, as an inhibited alert does while all members are
+    /// down, is on record for too long.
     void ends(Alert ended) {
         if (takesPartInInhibition(ended)) {
             expiryOf(ended).ifPresent(expiry -> parts.holds().skip(ended, expiry));
         }
         firedSoFar(ended)
                 .filter(_ -> parts.holds().isSource(ended.labels()))
-                .filter(_ -> ended.endsAt().isBefore(ended.updatedAt()))
+                .filter(_ -> isLate(ended))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .ifPresent(source ->
                         parts.holds().withoutGaps(source).forEach(parts.rechecks()::doubt));
+    }
+
+    /// Whether an end comes from a hold, a rewind or an evaluation that had been missed.
+    private boolean isLate(Alert ended) {
+        Instant punctual = parts.loop().now().minus(EVALUATION_DELAY);
+        return ended.endsAt().isBefore(Instants.later(ended.updatedAt(), punctual));
     }
 
     /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on
@@ -90,7 +99,7 @@ final class HiddenIncidents {
     void resolved(Alert ended) {
         Optional<Alert> open = storedOpen(ended);
         // A hold keeps an alert from returning to the log after it was muted.
-        if (ended.endsAt().isBefore(ended.updatedAt())
+        if (isLate(ended)
                 && open.isPresent()
                 && routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())) {
             parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
