@@ -102,6 +102,7 @@ final class MemberScenarioTest {
                     PARTITION       |  13179 | an alert's state reaches a member before its ledger
                     PARTITION       |  72355 | a minority's state claims that an incident was sent
                     PARTITION       | 162073 | a minority's incident arrives before any rewind is due
+                    PARTITION       | 174035 | the first of two joined incidents began earlier
                     PARTITION       | 262176 | an inhibited incident has the start of the last
                     PARTITION       | 262183 | a minority's later timer replaces the majority's
                     PARTITION       | 328191 | a wrong hold ends before the rewind

@@ -156,7 +156,7 @@ final class Sender {
         } else if (firedAt.isPresent()) {
             sendMissed(Kind.OVERTAKEN);
             if (!isQuiet()) {
-                refresh(open.get(), new Open(), firedAt.get());
+                refresh(open.get(), new Open(), foldStart(open.get()).orElse(firedAt.get()));
             }
         } else if (!isAhead(open.get())) {
             end(open.get());
@@ -247,6 +247,11 @@ final class Sender {
         }
     }
 
+    /// The start of the first ended incident that an entry stands for.
+    private Optional<Instant> foldStart(LedgerEntry entry) {
+        return fold.ended().stream().filter(entry::overlaps).map(Span::start).findFirst();
+    }
+
     private LedgerEntry withStart(LedgerEntry entry, Instant foldStart) {
         Instant start = foldStart.isBefore(entry.start()) ? afterClosed(foldStart) : entry.start();
         return start.isBefore(entry.start()) ? entry.startingAt(start) : entry;
@@ -256,7 +261,7 @@ final class Sender {
         List<Span> own = fold.ended().stream().filter(entry::overlaps).toList();
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
-        Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
+        Instant start = foldStart(entry).orElse(entry.start());
         Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
         boolean extra = end.equals(entry.withdrawnEnd());
         boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;

@@ -26,6 +26,7 @@ class SenderTest {
                     firing  |       |        | COMPLETE   | FOUND_LATE 90 Open
                     firing  |       | open   | COMPLETE   | OPEN 10 Open
                     firing  | 10-20 | held   | COMPLETE   | OPEN 10 Open
+                    firing  | 5-20  | open   | COMPLETE   | FOUND_LATE 5 Open
                     firing  | 1-5   | open   | COMPLETE   | OVERTAKEN 1 Closed, OPEN 10 Open
                     firing  | 30-40 |        | COMPLETE   | MISSED 30 Closed, FOUND_LATE 90 Open
                     firing  | 30-40 |        | SUPERSEDED | FOUND_LATE 90 Open
