@@ -264,7 +264,9 @@ final class Judge {
                         .filter(each -> each.start().isAfter(incident.end()))
                         .anyMatch(later ->
                                 page.opened().isAfter(later.start())
-                                        && page.opened().isBefore(deadline(later.end(), delay)));
+                                        && (page.opened().isBefore(later.end())
+                                                || page.opened()
+                                                        .isBefore(deadline(later.end(), delay))));
     }
 
     /// Whether a page is that of an earlier incident, whose resolution was inhibited. As in
