@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
+import tocsin.duration.internal.Instants;
 import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
@@ -29,6 +30,7 @@ import tocsin.outbox.internal.DestinationQueue;
 import tocsin.outbox.internal.QueuedDelivery;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// The registry of runners.
     interface Owner extends DeliveryListener {
         boolean isShuttingDown();
+
+        Instant resolutionHeldUntil(Alert resolved);
 
         double jitter();
 
@@ -378,7 +382,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public PeerWaitPolicy peers() {
-        return store.leases().policy(key, state.retry().since(), policy().minorityHold());
+        Instant since = state.retry().since();
+        Instant heldUntil =
+                pending.onlyResolved(plan)
+                        .map(owner::resolutionHeldUntil)
+                        .reduce(since.plus(policy().minorityHold()), Instants::later);
+        return store.leases().policy(key, since, Duration.between(since, heldUntil));
     }
 
     @Override

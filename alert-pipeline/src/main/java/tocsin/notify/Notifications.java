@@ -78,6 +78,7 @@ public final class Notifications {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private Function<String, List<Route>> liveRoutes = _ -> List.of();
     private Consumer<Letters.Entry> reviver = _ -> {};
+    private Function<Alert, Instant> resolutionHold = _ -> Instant.MIN;
     private InheritedLog inherited = (_, _) -> Optional.empty();
     private Optional<ReceiptPoller> poller = Optional.empty();
     private boolean shuttingDown;
@@ -256,6 +257,11 @@ public final class Notifications {
     /// Sets the callback that flushes a group when its outbox entry is retried manually.
     public void revive(Consumer<Letters.Entry> by) {
         reviver = by;
+    }
+
+    /// Sets until when a member without a majority delays a notification that only resolves alerts.
+    public void holdResolutions(Function<Alert, Instant> until) {
+        resolutionHold = until;
     }
 
     /// Sets the notifications that count as already sent.
@@ -552,6 +558,11 @@ public final class Notifications {
         @Override
         public boolean isShuttingDown() {
             return shuttingDown;
+        }
+
+        @Override
+        public Instant resolutionHeldUntil(Alert resolved) {
+            return resolutionHold.apply(resolved);
         }
 
         @Override

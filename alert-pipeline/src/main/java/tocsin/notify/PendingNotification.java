@@ -10,6 +10,7 @@ import tocsin.nflog.LogKey;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
+import tocsin.notify.plan.Selection;
 import tocsin.outbox.Letter;
 
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What one key has to deliver: the newest flush of each route, and the alerts that earlier flushes
 /// left undelivered. Gathers the planner's input.
@@ -38,6 +40,7 @@ final class PendingNotification {
 
     private final Set<Fingerprint> due = new HashSet<>();
     private PendingFlush lead;
+    private boolean repeatDue;
 
     PendingNotification(
             LogKey key, PendingFlush first, DeliveryStore store, TargetResolver targets) {
@@ -119,6 +122,8 @@ final class PendingNotification {
         var filter = new AlertFilter(key, flushes, targets, log, now);
         List<PendingFlush> active = filter.active();
         lead = (active.isEmpty() ? flushes : active).getFirst();
+        Instant repeatBefore = repeatBefore(active);
+        repeatDue = log.last().filter(last -> last.at().isBefore(repeatBefore)).isPresent();
         var input =
                 new PlanInput(
                         flushedAlerts(),
@@ -129,7 +134,7 @@ final class PendingNotification {
                         open,
                         integration.sendResolved(),
                         integration.closesIncidents(),
-                        repeatBefore(active),
+                        repeatBefore,
                         now);
         Plan plan =
                 Planner.plan(
@@ -148,6 +153,14 @@ final class PendingNotification {
         due.addAll(plan.selection().unsent());
         addLate(plan.selection().late());
         return plan;
+    }
+
+    /// The resolved alerts of the latest plan, if it has nothing else that is new or due.
+    Stream<Alert> onlyResolved(Plan plan) {
+        Selection selection = plan.selection();
+        return selection.firing().isEmpty() || (selection.unsent().isEmpty() && !repeatDue)
+                ? selection.alerts().stream().filter(alert -> alert.isResolved(selection.at()))
+                : Stream.empty();
     }
 
     Duration repeatInterval() {

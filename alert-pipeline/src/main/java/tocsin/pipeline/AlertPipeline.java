@@ -225,6 +225,7 @@ public final class AlertPipeline {
                         new MutedResolutions(entries),
                         registry);
         notifications.revive(this::revive);
+        notifications.holdResolutions(isolation::resolutionWaitsUntil);
         holds.onResumed(this::flushAsNew);
         log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 ///   posted after its refresh was due.
 /// - A hold is local, so it cannot bring back an alert that the majority has resolved. It ends when
 ///   the alert is updated, or when a peer's resolved notification arrives.
+/// - A resolution that was pending when the majority was lost waits too, since its alert may have
+///   fired again. The majority would then take the page as open, and not send it again.
 /// - All holds end `resolve_timeout` after a majority or a sender is back, which gives senders time
 ///   to refresh, and at the latest [#MAX_HOLD] after the majority was lost.
 ///
@@ -85,6 +87,14 @@ final class IsolationHold {
     void posted() {
         lastPost = loop.now();
         releaseWithin(resolveTimeout.get());
+    }
+
+    /// Until when a notification should wait that only resolves this alert.
+    Instant resolutionWaitsUntil(Alert resolved) {
+        Instant lostAt = majorityLostAt;
+        return lostAt != null && resolved.updatedAt().isBefore(lostAt) && !lastPost.isAfter(lostAt)
+                ? lostAt.plus(MAX_HOLD)
+                : Instant.MIN;
     }
 
     /// Ends the holds of the alerts that a log entry has as resolved.

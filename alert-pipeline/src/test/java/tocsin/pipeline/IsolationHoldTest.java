@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
@@ -58,6 +59,40 @@ final class IsolationHoldTest {
         assertThat(world.delivered()).containsExactly(FIRED);
         world.advance(250);
         assertThat(world.delivered()).containsExactly(FIRED, RESOLVED);
+    }
+
+    /// The majority would take the page as open, and not send the alert again.
+    @Test
+    void aResolutionFromBeforeThePartitionIsLeftToTheMajority() {
+        resolveShortlyBeforeAFlush();
+        world.network.cutOff("c", true);
+        refresh(a, 20);
+        world.network.cutOff("c", false);
+        refresh(a, 5);
+        assertThat(world.delivered()).containsExactly(FIRED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3600", "true, 60"})
+    void theLastMemberSendsSuchAResolutionOnceASenderReachesItOrAfterAnHour(
+            boolean reached, int seconds) {
+        resolveShortlyBeforeAFlush();
+        a.kill();
+        b.kill();
+        world.advance(seconds - 10);
+        assertThat(world.delivered()).containsExactly(FIRED);
+        if (reached) {
+            c.post(world.firing("Down", "1").endingAt(world.loop.now()));
+        }
+        world.advance(30);
+        assertThat(world.delivered()).containsExactly(FIRED, RESOLVED);
+    }
+
+    private void resolveShortlyBeforeAFlush() {
+        world.loop.advance(Duration.ofMillis(500));
+        a.post(world.firing("Down", "1").endingAt(world.loop.now()));
+        world.loop.advance(Duration.ofMillis(500));
+        assertThat(world.delivered()).containsExactly(FIRED);
     }
 
     @Test

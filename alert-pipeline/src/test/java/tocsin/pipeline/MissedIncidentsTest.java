@@ -1516,6 +1516,7 @@ final class MissedIncidentsTest {
     void soIsOneWhoseRewindIsFollowedByACrash() {
         Member a = start("a");
         Member b = start("b");
+        start("c");
         resolveHostWhileSiteFires(b, a);
 
         send(a, ended("Site", 100, 101));

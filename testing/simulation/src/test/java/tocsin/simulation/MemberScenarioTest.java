@@ -103,6 +103,7 @@ final class MemberScenarioTest {
                     PARTITION       |  72355 | a minority's state claims that an incident was sent
                     PARTITION       | 162073 | a minority's incident arrives before any rewind is due
                     PARTITION       | 174035 | the first of two joined incidents began earlier
+                    PARTITION       | 174230 | a minority has a resolution from before the partition
                     PARTITION       | 262176 | an inhibited incident has the start of the last
                     PARTITION       | 262183 | a minority's later timer replaces the majority's
                     PARTITION       | 328191 | a wrong hold ends before the rewind
