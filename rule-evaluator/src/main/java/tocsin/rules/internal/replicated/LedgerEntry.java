@@ -45,8 +45,12 @@ public record LedgerEntry(
     }
 
     /// The update time of the last message that was based on a majority's samples, or changed it.
+    /// The state of an alert that no longer fires can arrive before its entry is closed, and then
+    /// has the time of the resolution.
     public Instant lastConfirmed(RuleAlert alert) {
-        return alert.lastSentAt().filter(updatedAt::isBefore).orElse(updatedAt);
+        return alert.lastSentAt()
+                .filter(sent -> RuleAlerts.isFiring(alert) && sent.isAfter(updatedAt))
+                .orElse(updatedAt);
     }
 
     /// The end that it gets if a rewind shows that it never fired. Having next to no length, it
