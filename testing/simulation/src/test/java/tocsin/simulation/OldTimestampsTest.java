@@ -136,22 +136,12 @@ final class OldTimestampsTest {
         for (int i = 0; i < 80; i++) {
             Instant at = start.plus(step.multipliedBy(i));
             sender.send(at, List.of(sample("up", "prometheus", at, 1)));
-            sender.send(
-                    start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
-                    List.of(
-                            errors(
-                                    "real",
-                                    at.minus(step.multipliedBy(AGE)),
-                                    i >= 30 && i < 30 + INCIDENT)));
+            exportOneIncident(sender, start, step, i, batch);
         }
         sender.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
         cluster.time.advance(step.multipliedBy(80));
 
-        assertThat(alerts("Errors"))
-                .extracting(each -> each.end().isPresent())
-                .containsExactly(false, true);
-        assertThat(alerts("Errors").getFirst().start())
-                .isBetween(start.plus(step.multipliedBy(37)), start.plus(step.multipliedBy(39)));
+        assertTheIncidentPagedAsInPrometheus(start, step);
     }
 
     /// No punctual series shows that this sender has caught up.
@@ -170,10 +160,7 @@ final class OldTimestampsTest {
                                 + " cloud_errors > 100, for: 2m}]}]");
         cluster.at(start, () -> cluster.live().values().forEach(SimMember::reload));
         for (int i = 0; i < 90; i++) {
-            Instant old = start.plus(step.multipliedBy(i - AGE));
-            exporter.send(
-                    start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
-                    List.of(errors("real", old, i >= 30 && i < 30 + INCIDENT)));
+            exportOneIncident(exporter, start, step, i, batch);
         }
         Instant down = start.plus(step.multipliedBy(27));
         Instant back = start.plus(step.multipliedBy(60));
@@ -182,6 +169,19 @@ final class OldTimestampsTest {
 
         cluster.time.advance(step.multipliedBy(90));
 
+        assertTheIncidentPagedAsInPrometheus(start, step);
+    }
+
+    /// Sends the sample of step `i` with its batch. The incident begins at step 30.
+    private static void exportOneIncident(
+            SimSender sender, Instant start, Duration step, int i, int batch) {
+        Instant old = start.plus(step.multipliedBy(i - AGE));
+        sender.send(
+                start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
+                List.of(errors("real", old, i >= 30 && i < 30 + INCIDENT)));
+    }
+
+    private void assertTheIncidentPagedAsInPrometheus(Instant start, Duration step) {
         assertThat(alerts("Errors"))
                 .extracting(each -> each.end().isPresent())
                 .containsExactly(false, true);
