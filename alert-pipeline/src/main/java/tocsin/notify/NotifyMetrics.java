@@ -80,7 +80,7 @@ public final class NotifyMetrics {
                 own(
                         registry,
                         "notifications_held_in_minority_total",
-                        "Notifications delayed by minority_hold.",
+                        "Notifications delayed for lack of a majority of members.",
                         INTEGRATION);
         for (Muting.Cause cause : Muting.Cause.values()) {
             suppressed.initLabelValues(cause.word());

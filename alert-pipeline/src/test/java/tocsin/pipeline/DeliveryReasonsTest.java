@@ -169,7 +169,7 @@ final class DeliveryReasonsTest {
         start();
         members.removeLast().kill();
         world.advance(30);
-        assertReason(post("Down", "1", 20), Reason.MINORITY_HOLD, "(minority_hold)");
+        assertReason(post("Down", "1", 20), Reason.MINORITY_HOLD, "(minority_hold, or");
     }
 
     @Test

@@ -20,7 +20,8 @@ public sealed interface PeerWait {
     /// A live peer holds the lease.
     record LeaseHeld(String holder, Instant until) implements PeerWait {}
 
-    /// This member may be on the smaller side of a partition, and `minority_hold` applies.
+    /// This member may be on the smaller side of a partition, and `minority_hold` applies, or the
+    /// notification only resolves alerts from before the partition.
     record MinorityHold(Instant until) implements PeerWait {}
 
     /// The reason as history and `explain` show it.
@@ -33,7 +34,7 @@ public sealed interface PeerWait {
             case MinorityHold hold ->
                     "no majority of members is reachable; will send by "
                             + hold.until().truncatedTo(ChronoUnit.SECONDS)
-                            + " (minority_hold)";
+                            + " (minority_hold, or a resolution from before the partition)";
         };
     }
 }
