@@ -34,9 +34,11 @@ final class DowntimeTest {
               - name: sites
                 interval: 15s
                 rules:
-                  - {alert: SiteDown, expr: site_down == 1}
-                  - {alert: HostDown, expr: host_down == 1, for: 15s}
+                  - %s
+                  - %s
             """;
+    private static final String SOURCE = "{alert: SiteDown, expr: site_down == 1}";
+    private static final String TARGET = "{alert: HostDown, expr: host_down == 1, for: 15s}";
 
     private final List<Judge.Received> received = new ArrayList<>();
     private SimCluster cluster;
@@ -49,10 +51,26 @@ final class DowntimeTest {
     @ParameterizedTest
     @CsvSource({"1, 5", "1, 14", "0, 1002"})
     void noInhibitedIncidentPagesAfterwards(int groupWait, long seed) {
+        assertThat(pagedAfterwards(RULES.formatted(SOURCE, TARGET), groupWait, seed))
+                .containsOnly("SiteDown");
+    }
+
+    /// A known limit: the target is sent first, and nothing waits for its inhibitor.
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void anInhibitorInALaterRuleNeedsAGroupWait(int groupWait, boolean pages) {
+        List<String> paged = pagedAfterwards(RULES.formatted(TARGET, SOURCE), groupWait, 12);
+
+        assertThat(paged).contains("SiteDown");
+        assertThat(paged.contains("HostDown")).isEqualTo(pages);
+    }
+
+    /// The names of the alerts that are notified as firing once the members have gone down.
+    private List<String> pagedAfterwards(String rules, int groupWait, long seed) {
         var random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
         cluster.setup.configuration =
-                SimSetup.configuration(ROUTES.formatted(groupWait), "{}", RULES);
+                SimSetup.configuration(ROUTES.formatted(groupWait), "{}", rules);
         cluster.setup.notifiers = Judge.Received.into(received, cluster);
         cluster.startAll();
         Instant start = cluster.time.now().plusSeconds(20);
@@ -73,13 +91,12 @@ final class DowntimeTest {
         cluster.at(back, cluster::startAll);
         cluster.time.advance(STEP.multipliedBy(STEPS));
 
-        assertThat(received)
-                .as("down from %s to %s", down, back)
-                .filteredOn(each -> each.at().isAfter(down))
-                .extracting(each -> each.alerts().getFirst())
-                .filteredOn(each -> each.end().isEmpty())
-                .extracting(each -> each.labels().get("alertname"))
-                .containsOnly("SiteDown");
+        return received.stream()
+                .filter(each -> each.at().isAfter(down))
+                .map(each -> each.alerts().getFirst())
+                .filter(each -> each.end().isEmpty())
+                .map(each -> each.labels().get("alertname"))
+                .toList();
     }
 
     @ParameterizedTest

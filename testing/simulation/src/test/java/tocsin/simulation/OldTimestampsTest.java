@@ -152,13 +152,7 @@ final class OldTimestampsTest {
         Duration step = Duration.ofSeconds(15);
         Instant start = start(random, 15, false);
         var exporter = new SimSender(cluster, random.split());
-        cluster.setup.configuration =
-                SimSetup.configuration(
-                        ROUTES,
-                        "{}",
-                        "groups: [{name: cloud, interval: 15s, rules: [{alert: Errors, expr:"
-                                + " cloud_errors > 100, for: 2m}]}]");
-        cluster.at(start, () -> cluster.live().values().forEach(SimMember::reload));
+        alertOnTheExporterAlone(start, "0s");
         for (int i = 0; i < 90; i++) {
             exportOneIncident(exporter, start, step, i, batch);
         }
@@ -170,6 +164,70 @@ final class OldTimestampsTest {
         cluster.time.advance(step.multipliedBy(90));
 
         assertTheIncidentPagedAsInPrometheus(start, step);
+    }
+
+    /// A known limit: the sender never catches up, so nothing is rewound.
+    @ParameterizedTest
+    @CsvSource({"0s, 0", "13m, 2"})
+    void aBacklogIsMissedIfTheAgeStaysHigherUnlessAnOffsetCoversIt(String offset, int notified) {
+        var random = new SplittableRandom(0);
+        Duration step = Duration.ofSeconds(15);
+        Instant start = start(random, 15, false);
+        var exporter = new SimSender(cluster, random.split());
+        alertOnTheExporterAlone(start, offset);
+        for (int i = 0; i < 100; i++) {
+            exporter.send(
+                    start.plus(step.multipliedBy(i < 27 ? i : i + 2)),
+                    List.of(
+                            errors(
+                                    "real",
+                                    start.plus(step.multipliedBy(i - AGE)),
+                                    i >= 30 && i < 30 + INCIDENT)));
+        }
+        exporter.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
+
+        cluster.time.advance(step.multipliedBy(100));
+
+        assertThat(alerts("Errors")).hasSize(notified);
+    }
+
+    /// A known limit: no member knows the usual age, so a spike seems to last for all of it.
+    @ParameterizedTest
+    @CsvSource({"0s, 2", "4m, 0"})
+    void aSpikeCanPageAfterADowntimeUnlessAnOffsetCoversTheAge(String offset, int notified) {
+        var random = new SplittableRandom(0);
+        Duration step = Duration.ofSeconds(15);
+        Instant start = start(random, 15, false);
+        var exporter = new SimSender(cluster, random.split());
+        alertOnTheExporterAlone(start, offset);
+        for (int i = 0; i < 90; i++) {
+            Instant at = start.plus(step.multipliedBy(i));
+            Instant old = at.minus(step.multipliedBy(AGE));
+            exporter.send(at, List.of(sample("up", "prometheus", at, 1)));
+            exporter.send(at, List.of(errors("short", old, i > 60 - SPIKE && i <= 60)));
+        }
+        Instant down = start.plus(step.multipliedBy(27));
+        Instant back = start.plus(step.multipliedBy(60));
+        cluster.names().forEach(name -> restart(name, down, back, cluster::crash));
+        exporter.stall(down, back.plusSeconds(4));
+
+        cluster.time.advance(step.multipliedBy(90));
+
+        assertThat(alerts("Errors")).hasSize(notified);
+    }
+
+    private void alertOnTheExporterAlone(Instant from, String queryOffset) {
+        String rules =
+                """
+                groups:
+                  - name: cloud
+                    interval: 15s
+                    query_offset: %s
+                    rules: [{alert: Errors, expr: cloud_errors > 100, for: 2m}]
+                """;
+        cluster.setup.configuration =
+                SimSetup.configuration(ROUTES, "{}", rules.formatted(queryOffset));
+        cluster.at(from, () -> cluster.live().values().forEach(SimMember::reload));
     }
 
     /// Sends the sample of step `i` with its batch. The incident begins at step 30.
