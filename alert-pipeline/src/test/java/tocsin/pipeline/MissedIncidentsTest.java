@@ -1124,7 +1124,6 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly("Host 50", "Host 50-150");
     }
 
-    /// Missed evaluations date their results as if they had run in time.
     @Test
     void anAlertPagesIfMissedEvaluationsShowAGapInItsInhibitor() {
         Member a = start("a");
@@ -1134,12 +1133,34 @@ final class MissedIncidentsTest {
         send(a, firing("Host", 100));
         advanceTo(300);
 
-        send(a, ended("Site", 0, 200).heardAt(at(200)));
+        send(a, ended("Site", 0, 200).heardAt(at(200).plusMillis(2)));
         send(a, firing("Site", 260));
         send(a, firing("Host", 100));
         world.advance(60);
 
         assertThat(pagesOf("Host")).containsExactly("Host 100");
+    }
+
+    /// Every result takes 45 s. The group of Host is not flushed in the gap, with or without that
+    /// delay.
+    @Test
+    void slowEvaluationsBringNoGapToLight() {
+        route = routeWithDefaultIntervals();
+        Member a = start("a");
+        advanceTo(45);
+        send(a, firing("Site", 0).heardAt(at(0)));
+        advanceTo(145);
+        send(a, firing("Site", 0).heardAt(at(100)));
+        send(a, firing("Host", 100).heardAt(at(100)));
+        advanceTo(245);
+
+        send(a, ended("Site", 0, 200).heardAt(at(200)));
+        advanceTo(305);
+        send(a, ended("Host", 100, 260).heardAt(at(260)));
+        world.advance(600);
+
+        assertThat(pagesOf("Site")).isNotEmpty();
+        assertThat(pagesOf("Host")).isEmpty();
     }
 
     /// Host is inhibited, and expires at 340 while no member runs.

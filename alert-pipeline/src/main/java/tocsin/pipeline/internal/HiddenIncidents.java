@@ -37,9 +37,6 @@ import java.util.stream.Stream;
 final class HiddenIncidents {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
-    /// The result of an evaluation arrives within this time of it, unless that had been missed.
-    private static final Duration EVALUATION_DELAY = Duration.ofSeconds(30);
-
     /// Muting is reported by cause, and a route that has had its turn is closest to a time
     /// interval.
     private static final Skip NOTIFIED =
@@ -70,10 +67,10 @@ final class HiddenIncidents {
                         parts.holds().withoutGaps(source).forEach(parts.rechecks()::doubt));
     }
 
-    /// Whether an end comes from a hold, a rewind or an evaluation that had been missed.
-    private boolean isLate(Alert ended) {
-        Instant punctual = parts.loop().now().minus(EVALUATION_DELAY);
-        return ended.endsAt().isBefore(Instants.later(ended.updatedAt(), punctual));
+    /// Whether an end comes from a hold, a rewind or an evaluation that had been missed. The rules
+    /// date any other message at the end itself, however long the evaluation took.
+    private static boolean isLate(Alert ended) {
+        return ended.endsAt().isBefore(ended.updatedAt());
     }
 
     /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on

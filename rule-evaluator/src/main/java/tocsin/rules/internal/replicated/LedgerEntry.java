@@ -9,7 +9,7 @@ import java.time.Instant;
 ///
 /// @param id the start with which it was first sent
 /// @param start its start, which a rewind can move back
-/// @param openedAt when it was first sent
+/// @param openedAt when it was first sent, not counting the settle time
 /// @param fromBacklog whether a rewind found it
 /// @param updatedAt the update time of the message that gave it its status
 public record LedgerEntry(

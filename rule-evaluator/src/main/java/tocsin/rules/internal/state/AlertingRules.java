@@ -179,7 +179,8 @@ public final class AlertingRules {
                         rule,
                         quiet ? Sender.Occasion.CATCH_UP : Sender.Occasion.EVALUATION,
                         tick.slot(),
-                        tick.isPast() ? Optional.of(states.now()) : Optional.empty(),
+                        states.now().minus(tick.settle()),
+                        tick.isPast(),
                         evaluation.late(),
                         evaluation.inputs(),
                         batch);
@@ -228,7 +229,8 @@ public final class AlertingRules {
             Rule rule,
             Sender.Occasion occasion,
             Instant at,
-            Optional<Instant> caughtUpAt,
+            Instant now,
+            boolean missed,
             LateSamples late,
             OverdueInputs inputs,
             AlertBatch batch) {
@@ -241,8 +243,8 @@ public final class AlertingRules {
                 new Sender.Situation(
                         occasion,
                         at,
-                        states.now(),
-                        caughtUpAt,
+                        now,
+                        missed,
                         tolerance,
                         late.awaitsPeers(at),
                         late.lastCutOff(),
@@ -326,7 +328,8 @@ public final class AlertingRules {
                         rule,
                         Sender.Occasion.REWIND,
                         refold.last(),
-                        Optional.empty(),
+                        states.now(),
+                        /* missed= */ false,
                         late,
                         inputs,
                         batch);

@@ -62,8 +62,9 @@ final class Sender {
     /// The circumstances of a comparison.
     ///
     /// @param at the time of the evaluation
-    /// @param caughtUpAt when a missed evaluation runs. The senders could not reach this member
-    ///   before
+    /// @param now the present, less the settle time that delays every evaluation alike
+    /// @param missed whether the evaluation is caught up. The senders could not reach this member
+    ///   before `now`
     /// @param tolerance how long a resolution may be held
     /// @param awaitsPeers whether peers may have samples that this member lacks
     /// @param lastCutOff when neither a majority nor the senders last reached this member
@@ -72,7 +73,7 @@ final class Sender {
             Occasion occasion,
             Instant at,
             Instant now,
-            Optional<Instant> caughtUpAt,
+            boolean missed,
             Duration tolerance,
             boolean awaitsPeers,
             Optional<Span> lastCutOff,
@@ -261,7 +262,11 @@ final class Sender {
         List<Span> own = fold.ended().stream().filter(entry::overlaps).toList();
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
-        Instant start = foldStart(entry).orElse(entry.start());
+        if (before.isEmpty() && situation.missed()) {
+            // As after a rewind, a later date shows the pipeline that the end was found late.
+            nextUpdate = later(nextUpdate, situation.at().plus(STEP));
+        }
+        Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
         Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
         boolean extra = end.equals(entry.withdrawnEnd());
         boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
@@ -308,7 +313,7 @@ final class Sender {
                         .map(held -> held.until().minus(situation.tolerance()))
                         .filter(before.get().end()::isBefore)
                 : Stream.of(
-                                situation.caughtUpAt(),
+                                Optional.of(situation.now()).filter(_ -> situation.missed()),
                                 situation
                                         .lastCutOff()
                                         .filter(cutOff -> cutOff.start().isBefore(end))
@@ -365,7 +370,7 @@ final class Sender {
 
     /// Whether a missed evaluation precedes an incident that the previous owner has already sent.
     private boolean isAhead(LedgerEntry entry) {
-        return situation.caughtUpAt().isPresent() && entry.id().isAfter(situation.at());
+        return situation.missed() && entry.id().isAfter(situation.at());
     }
 
     private boolean isQuiet() {

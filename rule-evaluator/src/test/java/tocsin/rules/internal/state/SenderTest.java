@@ -155,7 +155,7 @@ class SenderTest {
                 occasion,
                 at(100),
                 at(100),
-                Optional.empty(),
+                false,
                 Duration.ofSeconds(60),
                 awaitsPeers,
                 lastCutOff,
@@ -332,7 +332,7 @@ class SenderTest {
                         Sender.Occasion.CATCH_UP,
                         at(100),
                         at(130),
-                        Optional.of(at(130)),
+                        true,
                         Duration.ZERO,
                         false,
                         Optional.empty(),
@@ -341,6 +341,33 @@ class SenderTest {
 
         assertThat(Sender.decide(pending, List.of(sent), Sender.Input.COMPLETE, situation))
                 .isEmpty();
+    }
+
+    /// A slow evaluation is no missed one.
+    @ParameterizedTest
+    @CsvSource({
+        "true, COMPLETE, 100002",
+        "true, OVERDUE, 100002",
+        "false, COMPLETE, 100000",
+        "false, OVERDUE, 100000"
+    })
+    void anEndIsDatedLaterIfItsEvaluationWasMissed(boolean missed, Sender.Input input, long date) {
+        var sent = LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10));
+        var situation =
+                new Sender.Situation(
+                        Sender.Occasion.EVALUATION,
+                        at(100),
+                        at(160),
+                        missed,
+                        Duration.ofSeconds(60),
+                        false,
+                        Optional.empty(),
+                        Instant.MAX);
+        var ended = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), at(100))));
+
+        assertThat(Sender.decide(ended, List.of(sent), input, situation))
+                .extracting(Sender.Message::updatedAt)
+                .containsExactly(Instant.ofEpochMilli(date));
     }
 
     private static Instant at(long second) {
