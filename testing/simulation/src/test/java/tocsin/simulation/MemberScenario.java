@@ -47,10 +47,13 @@ final class MemberScenario {
     private static final Duration BATCHING = Duration.ofSeconds(5);
 
     private static final Duration MAX_SETTLE = Duration.ofSeconds(15);
-    private static final Duration AFTERWARDS = Duration.ofSeconds(40);
+
+    /// The run goes on for this long after the last evaluation that is judged.
+    private static final Duration AFTERWARDS = Duration.ofSeconds(25);
 
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
-    private static final String SETTINGS = "{scopes: {label: tenant}}";
+    private static final String SETTINGS =
+            "{scopes: {label: tenant}, evaluation: {max_settle: %ds}}";
 
     static final String INHIBITING = "A00";
     static final String INHIBITED = "A10";
@@ -142,14 +145,26 @@ final class MemberScenario {
     }
 
     static Verdict run(long seed, Faults faults) {
+        return run(seed, faults, Optional.empty());
+    }
+
+    /// Likewise, but one more sender keeps the settle time at this `max_settle`, as cAdvisor does.
+    static Verdict runAtCap(long seed, Faults faults, Duration maxSettle) {
+        return run(seed, faults, Optional.of(maxSettle));
+    }
+
+    private static Verdict run(long seed, Faults faults, Optional<Duration> reachedCap) {
         var scenario = new MemberScenario(seed);
         try (var _ = scenario.cluster) {
-            return scenario.run(faults);
+            return scenario.run(faults, reachedCap);
         }
     }
 
-    private Verdict run(Faults faults) {
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, "groups: []");
+    private Verdict run(Faults faults, Optional<Duration> reachedCap) {
+        reachedCap.ifPresent(this::keepSettleAtItsCap);
+        Duration cap = reachedCap.orElse(MAX_SETTLE);
+        String settings = SETTINGS.formatted(cap.toSeconds());
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, settings, "groups: []");
         cluster.startAll();
         NavigableMap<Instant, List<Sample>> visible =
                 faults.untidy.map(this::sendUntidy).orElseGet(this::sendScrapes);
@@ -158,9 +173,9 @@ final class MemberScenario {
         cluster.time.advance(BOOT.plus(WARM_UP));
 
         Instant loaded = cluster.time.now();
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, SETTINGS, workload.rules());
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, settings, workload.rules());
         cluster.live().values().forEach(SimMember::reload);
-        cluster.time.advance(Duration.between(loaded, end.plus(AFTERWARDS)));
+        cluster.time.advance(Duration.between(loaded, end.plus(cap).plus(AFTERWARDS)));
 
         visible.get(Instant.MIN).addAll(team.samples());
         var groups = new ArrayList<>(cluster.setup.configuration.rules());
@@ -175,6 +190,7 @@ final class MemberScenario {
         Duration settle =
                 faults.untidy
                         .map(kind -> kind.settle)
+                        .or(() -> reachedCap)
                         .orElse(faults == Faults.STARVATION ? MAX_SETTLE : BATCHING);
         List<Judge.Violation> violations =
                 new ArrayList<>(

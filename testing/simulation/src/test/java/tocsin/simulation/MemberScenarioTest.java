@@ -11,6 +11,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tocsin.simulation.MemberScenario.Faults;
 import tocsin.simulation.MemberScenario.Verdict;
 
+import java.time.Duration;
+import java.util.stream.LongStream;
+
 /// Judges what receivers get from three whole members. Each run takes a few seconds.
 final class MemberScenarioTest {
     /// Passes under every kind of fault.
@@ -142,18 +145,52 @@ final class MemberScenarioTest {
     @EnumSource
     @Tag("soak")
     void aRangeOfSeedsPasses(Faults faults) {
+        seeds().forEach(seed -> assertPasses(seed, faults));
+    }
+
+    @ParameterizedTest(name = "{0} {1} at {2} s: {3}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    CRASHES  | 100005 | 45 | a new owner takes the settle time for a late start
+                    CRASHES  | 100007 | 45 | a member gets a group back in its pause after a restart
+                    CRASHES  |    310 | 45 | a member starts while evaluations are still settling
+                    ALL_DOWN | 300007 | 15 | a missed evaluation begins a hold
+                    """)
+    @Tag("long")
+    void regressionSeedsPassAtTheSettleCap(Faults faults, long seed, int cap) {
+        assertPassesAtCap(seed, faults, cap);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"OLD_TIMESTAMPS", "JITTER", "SLOW_CLOCK", "SPARSE", "NEW_PODS"},
+            mode = EnumSource.Mode.EXCLUDE)
+    @Tag("soak")
+    void aRangeOfSeedsPassesAtTheSettleCap(Faults faults) {
+        seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
+    }
+
+    private static LongStream seeds() {
         long first = Long.getLong("tocsin.seed", 0);
-        for (long seed = first; seed < first + Long.getLong("tocsin.member.seeds", 20); seed++) {
-            assertPasses(seed, faults);
-        }
+        return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 20));
+    }
+
+    private static void assertPassesAtCap(long seed, Faults faults, int cap) {
+        assertPassed(MemberScenario.runAtCap(seed, faults, Duration.ofSeconds(cap)), seed, faults);
     }
 
     private static Verdict assertPasses(long seed, Faults faults) {
         Verdict verdict = MemberScenario.run(seed, faults);
+        assertPassed(verdict, seed, faults);
+        return verdict;
+    }
+
+    private static void assertPassed(Verdict verdict, long seed, Faults faults) {
         assertThat(verdict.violations())
                 .as("seed %d, %s:%n%s", seed, faults, verdict.trace())
                 .isEmpty();
         assertThat(verdict.notifications()).as("seed %d", seed).isNotEmpty();
-        return verdict;
     }
 }

@@ -212,7 +212,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
 
     void start() {
         Instant now = context.loop().now();
-        Instant last = timer.start();
+        Instant last = timer.start(context.progress().of(group.key()).isPresent());
         if (startedThrough.equals(Instant.MIN)) {
             startedThrough = Slots.millis(last);
             finishedThrough = startedThrough;
@@ -409,7 +409,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                 });
     }
 
-    /// Lets a missed evaluation settle too.
+    /// Lets a missed evaluation settle too. The pause after a restart can end early.
     private boolean startsLater(Tick tick, Instant now) {
         Duration settle = timer.settle();
         Duration unsettled =
@@ -423,7 +423,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             startScheduled = true;
             context.loop()
                     .after(
-                            wait,
+                            Collections.min(List.of(wait, context.timing().pollInterval())),
                             () -> {
                                 startScheduled = false;
                                 refresh();

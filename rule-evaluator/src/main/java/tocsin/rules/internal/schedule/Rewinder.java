@@ -227,7 +227,12 @@ final class Rewinder implements LateSamples {
         queue.recorded(group, slot);
     }
 
+    /// A peer that hands a group over has evaluated it meanwhile, so no sender has a queue that is
+    /// worth waiting for.
     void acquired(RuleGroup group, boolean handedOver) {
+        if (handedOver && group.readsPushedSamples()) {
+            resumesAt = loop.monotonicNanos();
+        }
         var unfinished = new ArrayList<>(List.of(Instant.MAX));
         Instant reach = loop.now().minus(timing.reach());
         statuses.forEach((key, status) ->

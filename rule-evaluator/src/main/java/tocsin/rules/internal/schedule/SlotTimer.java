@@ -63,10 +63,14 @@ final class SlotTimer {
     }
 
     /// Returns the evaluation time before the first that it will report.
-    Instant start() {
-        Instant last = lastSlot.orElse(slots.atOrBefore(loop.now()));
-        lastSlot = Optional.of(last);
+    ///
+    /// @param resumes whether the group has run before, so that the times which are still settling
+    ///   are to come
+    Instant start(boolean resumes) {
         settle = Collections.max(List.of(settle, wantedSettle.get()));
+        Instant from = resumes ? loop.now().minus(settle) : loop.now();
+        Instant last = lastSlot.orElse(slots.atOrBefore(from));
+        lastSlot = Optional.of(last);
         arm(last.plus(interval));
         return last;
     }
