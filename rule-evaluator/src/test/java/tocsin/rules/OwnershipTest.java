@@ -83,6 +83,21 @@ class OwnershipTest {
     }
 
     @Test
+    void aNewGroupLosesNoEvaluationIfItsOwnerDiesBeforeTheFirst() {
+        cluster.scrape(Labels.of("__name__", "up"), _ -> 1, second -> second);
+        cluster.pass(60);
+        Instant loaded = cluster.loop.now();
+        List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", "")));
+        cluster.pass(1);
+        c.kill();
+        cluster.pass(60);
+
+        assertThat(a.alerts().values())
+                .hasSize(2 * GROUPS)
+                .allSatisfy(state -> assertThat(state.activeAt()).isBefore(loaded.plusSeconds(15)));
+    }
+
+    @Test
     void aNewOwnerResendsWhatFiredJustBeforeTheCrash() {
         run();
         List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", NEW_RULE)));

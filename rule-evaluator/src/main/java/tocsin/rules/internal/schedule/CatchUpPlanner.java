@@ -33,6 +33,9 @@ final class CatchUpPlanner {
     /// Evaluations up to this time are already scheduled or skipped.
     private Instant plannedTo = Instant.MIN;
 
+    /// A group that nobody has evaluated yet has missed the times after this.
+    private Instant loadedAfter = Instant.MIN;
+
     CatchUpPlanner(RuleGroup group, RuleContext context, Slots slots) {
         this.group = group;
         this.context = context;
@@ -41,6 +44,11 @@ final class CatchUpPlanner {
 
     void continueFrom(CatchUpPlanner before) {
         plannedTo = before.plannedTo;
+    }
+
+    /// Call it when the group starts, with the evaluation time before its first.
+    void start(Instant last) {
+        loadedAfter = last;
     }
 
     /// Forgets what was planned, because another member may continue the group.
@@ -80,10 +88,8 @@ final class CatchUpPlanner {
     /// Applies the downtime policy to evaluations missed before `end`, and returns those to run.
     List<Tick> missedBefore(Instant end) {
         Instant known = context.progress().lastEvaluation(group.key());
-        Instant from = known.isAfter(plannedTo) ? known : plannedTo;
-        if (from.equals(Instant.MIN)) {
-            return List.of();
-        }
+        Instant last = known.isAfter(plannedTo) ? known : plannedTo;
+        Instant from = last.equals(Instant.MIN) ? loadedAfter : last;
         List<Instant> missed =
                 slots.between(from, end, context.settings().operation().mostCaughtUp() + 1);
         return recover(missed, skipTooOld(from, missed.isEmpty() ? end : missed.getFirst()));

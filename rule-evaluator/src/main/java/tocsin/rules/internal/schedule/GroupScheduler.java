@@ -213,6 +213,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     void start() {
         Instant now = context.loop().now();
         Instant last = timer.start(context.progress().of(group.key()).isPresent());
+        planner.start(Slots.millis(last));
         if (startedThrough.equals(Instant.MIN)) {
             startedThrough = Slots.millis(last);
             finishedThrough = startedThrough;
