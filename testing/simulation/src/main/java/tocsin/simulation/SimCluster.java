@@ -122,6 +122,14 @@ final class SimCluster implements AutoCloseable {
         }
     }
 
+    /// Ends a process once it has handed its work over, as on `SIGTERM`. Its files are not closed.
+    void stop(String name) {
+        var _ =
+                Objects.requireNonNull(live.get(name))
+                        .handOver()
+                        .thenRunAsync(() -> crash(name), time);
+    }
+
     /// Ends a process, and gives its member an empty disk.
     void loseDisk(String name) {
         crash(name);

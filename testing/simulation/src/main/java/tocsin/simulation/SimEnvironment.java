@@ -45,6 +45,7 @@ import java.util.random.RandomGenerator;
 final class SimEnvironment implements Environment, Outputs {
     private static final int EVENTS = 10_000;
     private static final long HEAP = 256 << 20;
+    private static final Set<String> HANDED_OVER = Set.of("rules", "notifications");
 
     final Skewed process;
     final SimThreads threads;
@@ -56,6 +57,7 @@ final class SimEnvironment implements Environment, Outputs {
     private final RandomGenerator random;
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final MemoryBudget memory = new MemoryBudget(MemoryBudget.defaultFor(HEAP), Map.of());
+    private final List<AutoCloseable> toHandOver = new ArrayList<>();
     private int sends;
 
     SimEnvironment(String name, SimCluster cluster, SimDisk disk, RandomGenerator random) {
@@ -67,10 +69,19 @@ final class SimEnvironment implements Environment, Outputs {
         threads = new SimThreads(process);
     }
 
-    /// Closes nothing, because a simulated process ends only by a crash.
     @Override
     public <T extends AutoCloseable> T opened(String component, T opened) {
+        if (HANDED_OVER.contains(component)) {
+            toHandOver.addFirst(opened);
+        }
         return opened;
+    }
+
+    /// Takes the steps of a shutdown that peers notice, in the order of a real one. It blocks.
+    void handOver() throws Exception {
+        for (AutoCloseable component : toHandOver) {
+            component.close();
+        }
     }
 
     @Override

@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// One process of a whole member, from its start to its crash.
+/// One process of a whole member, from its start to its end.
 final class SimMember {
     private final String name;
     private final SimSetup setup;
@@ -76,6 +76,15 @@ final class SimMember {
             }
         });
         return response;
+    }
+
+    /// Refuses new requests, and hands the rules and notifications over to the peers.
+    CompletableFuture<?> handOver() {
+        listening = false;
+        return call(() -> {
+            environment.handOver();
+            return name;
+        });
     }
 
     /// Applies the setup's current configuration.

@@ -96,7 +96,9 @@ final class MemberScenario {
         /// The members' clocks differ by up to four seconds.
         CLOCK_SKEW,
         /// All members are killed at once, and return within seconds of each other.
-        ALL_DOWN;
+        ALL_DOWN,
+        /// Each member in turn is stopped and started, twice. That excuses nothing.
+        ROLLING_RESTART;
 
         private final Optional<Kind> untidy;
 
@@ -318,6 +320,8 @@ final class MemberScenario {
             case STARVATION -> starve();
             case CLOCK_SKEW -> skewClocks();
             case ALL_DOWN -> stopAll();
+            case ROLLING_RESTART ->
+                    List.of(within(100, 400), within(800, 1_100)).forEach(this::roll);
         }
     }
 
@@ -366,6 +370,16 @@ final class MemberScenario {
         at(to, () -> cluster.start(name));
         disturbances.add(new Disturbance(Disturbance.Kind.DOWNTIME, name, from, to));
         return to;
+    }
+
+    private void roll(Instant from) {
+        Instant next = from;
+        for (String name : cluster.names().reversed()) {
+            Instant back = next.plusMillis(random.nextLong(15_000, 60_000));
+            at(next, () -> cluster.stop(name));
+            at(back, () -> cluster.start(name));
+            next = back.plusMillis(random.nextLong(10_000, 60_000));
+        }
     }
 
     private void stopAll() {
