@@ -139,7 +139,7 @@ final class SimThreads implements BlockingScheduler {
         return event.isDone();
     }
 
-    /// Does nothing, because a simulated process ends only by a crash.
+    /// Does nothing, because the threads of a simulated process die with it.
     @Override
     public void close() {}
 }
