@@ -97,6 +97,23 @@ class OwnershipTest {
                 .allSatisfy(state -> assertThat(state.activeAt()).isBefore(loaded.plusSeconds(15)));
     }
 
+    /// A known limit: nothing records when a group was loaded until it has been evaluated.
+    @Test
+    void aNewGroupBeginsAgainIfItsMemberRestartsBeforeTheFirstEvaluation() {
+        cluster.scrape(Labels.of("__name__", "up"), _ -> 1, second -> second);
+        a.load(FILE, rules("g", ""));
+        List.of(a, b, c).forEach(Member::kill);
+        cluster.pass(30);
+        Instant restarted = cluster.loop.now();
+        Member again = cluster.start("a");
+        again.load(FILE, rules("g", ""));
+        cluster.pass(60);
+
+        assertThat(again.alerts().values())
+                .hasSize(2 * GROUPS)
+                .allSatisfy(state -> assertThat(state.activeAt()).isAfter(restarted));
+    }
+
     @Test
     void aNewOwnerResendsWhatFiredJustBeforeTheCrash() {
         run();

@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -47,6 +48,7 @@ final class MemberScenario {
     private static final Duration BATCHING = Duration.ofSeconds(5);
 
     private static final Duration MAX_SETTLE = Duration.ofSeconds(15);
+    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(30);
 
     /// The run goes on for this long after the last evaluation that is judged.
     private static final Duration AFTERWARDS = Duration.ofSeconds(25);
@@ -135,6 +137,9 @@ final class MemberScenario {
     private final List<Disturbance> disturbances = new ArrayList<>();
     private final List<Reference.Jitter> jitter = new ArrayList<>();
 
+    /// No member restarts before this, because that can postpone the start of a new group.
+    private Instant firstEvaluated = Instant.MIN;
+
     private MemberScenario(long seed) {
         random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
@@ -170,6 +175,8 @@ final class MemberScenario {
         cluster.startAll();
         NavigableMap<Instant, List<Sample>> visible =
                 faults.untidy.map(this::sendUntidy).orElseGet(this::sendScrapes);
+        firstEvaluated =
+                start.plus(WARM_UP).plus(LONGEST_INTERVAL).plus(reachedCap.orElse(BATCHING));
         plan(faults);
         team.plan();
         cluster.time.advance(BOOT.plus(WARM_UP));
@@ -351,7 +358,7 @@ final class MemberScenario {
     }
 
     private void crashes() {
-        Instant next = within(100, 260);
+        Instant next = Instants.later(within(100, 260), firstEvaluated);
         while (next.isBefore(end.minus(CALM))) {
             String name = anyone();
             if (random.nextInt(3) == 0) {
@@ -373,7 +380,7 @@ final class MemberScenario {
     }
 
     private void roll(Instant from) {
-        Instant next = from;
+        Instant next = Instants.later(from, firstEvaluated);
         for (String name : cluster.names().reversed()) {
             Instant back = next.plusMillis(random.nextLong(15_000, 60_000));
             at(next, () -> cluster.stop(name));

@@ -157,6 +157,7 @@ final class MemberScenarioTest {
                     CRASHES  | 100007 | 45 | a member gets a group back in its pause after a restart
                     CRASHES  |    310 | 45 | a member starts while evaluations are still settling
                     ALL_DOWN | 300007 | 15 | a missed evaluation begins a hold
+                    ALL_DOWN | 187013 | 45 | a member loses a group before it has caught up
                     """)
     @Tag("long")
     void regressionSeedsPassAtTheSettleCap(Faults faults, long seed, int cap) {

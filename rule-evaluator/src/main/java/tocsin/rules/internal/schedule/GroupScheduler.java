@@ -274,7 +274,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         }
     }
 
-    /// Writes no stale markers, because the new owner continues the series.
+    /// Writes no stale markers, because the new owner continues the series. Rules that run on every
+    /// member keep the evaluations that this one has not reached.
     @Override
     public void ownershipLost() {
         group.rules().stream().filter(group::needsOwner).forEach(rule -> rule.state().disown());
@@ -282,7 +283,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         planner.reset();
         List<Tick> local =
                 due.stream()
-                        .filter(tick -> !group.isShared() && !tick.isPast())
+                        .filter(tick -> !group.isShared() && tick.slot().isAfter(startedThrough))
                         .map(tick -> Tick.inTime(tick.slot(), false))
                         .toList();
         due.clear();
