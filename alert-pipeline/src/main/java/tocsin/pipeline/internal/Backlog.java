@@ -111,6 +111,7 @@ public final class Backlog implements AlertStore.Listener {
         parts.unnotified()
                 .watch(id -> Optional.ofNullable(parts.alerts().get(id)).ifPresent(this::recall));
         parts.dispatcher().onExpiry(hidden::expired);
+        parts.notifications().log().listen(hidden::logged);
         parts.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
             sourceChanged.accept(entry.alert());

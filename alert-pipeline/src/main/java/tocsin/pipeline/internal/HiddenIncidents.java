@@ -3,6 +3,7 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
 import tocsin.notify.Muting.Cause;
@@ -117,6 +118,22 @@ final class HiddenIncidents {
         if (takesPartInInhibition(ended)
                 && !parts.unnotified().of(ended.fingerprint()).covers(Period.of(ended))) {
             parts.unnotified().keep(ended, routesThatLack(ended));
+        }
+    }
+
+    /// Call it for each new entry of the notification log. A notification that was under way when
+    /// an alert ended has it as firing, so its route has got that incident after all.
+    void logged(LogKey key, LogEntry entry) {
+        for (Fingerprint id : entry.firing()) {
+            Alert ended = parts.alerts().get(id);
+            if (ended != null
+                    && ended.isResolved(parts.loop().now())
+                    && entry.at().isAfter(ended.startsAt())) {
+                routes(ended).stream()
+                        .filter(route ->
+                                parts.routing().get().keys(route, ended).anyMatch(key::equals))
+                        .forEach(route -> parts.unnotified().notified(ended, route.id()));
+            }
         }
     }
 

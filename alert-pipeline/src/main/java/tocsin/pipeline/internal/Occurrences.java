@@ -89,7 +89,7 @@ public record Occurrences(List<Occurrence> sent, Rewound rewound, Instant writte
         return found.stream();
     }
 
-    private Set<String> routesWithout(Period incident) {
+    Set<String> routesWithout(Period incident) {
         return sent.stream()
                 .filter(each -> each.time().overlaps(incident))
                 .map(Occurrence::unnotified)

@@ -12,6 +12,7 @@ import tocsin.replica.ReplicatedMap;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,6 +72,14 @@ public final class UnnotifiedIncidents {
                 ? memory.fits(OWNER, ENTRY_BYTES, Admission.LARGE_RULE)
                 : !known.sent().contains(added)) {
             write(incident.fingerprint(), List.of(added), known.rewound());
+        }
+    }
+
+    /// Corrects the record of an incident that a route has got after its end.
+    void notified(Alert incident, String route) {
+        var lacking = new HashSet<>(of(incident.fingerprint()).routesWithout(Period.of(incident)));
+        if (lacking.remove(route)) {
+            keep(incident, lacking);
         }
     }
 

@@ -158,6 +158,7 @@ final class MemberScenarioTest {
                     CRASHES  |    310 | 45 | a member starts while evaluations are still settling
                     ALL_DOWN | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN | 187013 | 45 | a member loses a group before it has caught up
+                    ALL_DOWN | 192013 | 45 | an alert ends while its notification is under way
                     """)
     @Tag("long")
     void regressionSeedsPassAtTheSettleCap(Faults faults, long seed, int cap) {
