@@ -64,8 +64,13 @@ final class HiddenIncidents {
                 .filter(_ -> parts.holds().isSource(ended.labels()))
                 .filter(_ -> isLate(ended))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
-                .ifPresent(source ->
-                        parts.holds().withoutGaps(source).forEach(parts.rechecks()::doubt));
+                .map(source ->
+                        new Lifetime(
+                                source.labels(),
+                                Instants.later(source.start(), ended.endsAt()),
+                                source.end()))
+                .ifPresent(excess ->
+                        parts.holds().withoutGaps(excess).forEach(parts.rechecks()::doubt));
     }
 
     /// Whether an end comes from a hold, a rewind or an evaluation that had been missed. The rules

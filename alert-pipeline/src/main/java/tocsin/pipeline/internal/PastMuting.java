@@ -2,6 +2,7 @@ package tocsin.pipeline.internal;
 
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
+import tocsin.duration.internal.Instants;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -77,8 +78,13 @@ final class PastMuting {
         return incident -> !some.isEmpty() && view.inhibitions(incident).findAny().isPresent();
     }
 
-    /// Whether a route muted an incident in its last moment, and so its resolution.
-    boolean mutesEnd(Alert incident, Route route) {
+    /// Whether a route muted an incident in its last moment, and so its resolution. An extra page
+    /// has lasted until it was withdrawn.
+    boolean mutesEnd(Alert ended, Route route) {
+        Alert incident =
+                Period.of(ended).isWithdrawn()
+                        ? ended.endingAt(Instants.later(ended.endsAt(), ended.updatedAt()))
+                        : ended;
         return mutedAt(incident.endsAt().minusMillis(1), stretches(incident), incident, route)
                 .isPresent();
     }

@@ -134,6 +134,7 @@ final class MemberScenarioTest {
                     STARVATION      |1139261 | a recorded series misses a sample before a rewind
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
                     CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
+                    CRASHES         | 396040 | a late end of one inhibitor has an earlier gap judged
                     ALL_DOWN        | 172466 | a member starts before it has its peers' new statuses
                     """)
     @Tag("long")
@@ -153,12 +154,13 @@ final class MemberScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-                    CRASHES  | 100005 | 45 | a new owner takes the settle time for a late start
-                    CRASHES  | 100007 | 45 | a member gets a group back in its pause after a restart
-                    CRASHES  |    310 | 45 | a member starts while evaluations are still settling
-                    ALL_DOWN | 300007 | 15 | a missed evaluation begins a hold
-                    ALL_DOWN | 187013 | 45 | a member loses a group before it has caught up
-                    ALL_DOWN | 192013 | 45 | an alert ends while its notification is under way
+                    CRASHES         | 100005 | 45 | the settle time makes a start look late
+                    CRASHES         | 100007 | 45 | a group returns in the pause after a restart
+                    CRASHES         |    310 | 45 | a member starts while evaluations are settling
+                    CRASHES_AND_LAG | 297048 | 15 | an extra page is muted only at its start
+                    ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
+                    ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
+                    ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified
                     """)
     @Tag("long")
     void regressionSeedsPassAtTheSettleCap(Faults faults, long seed, int cap) {
@@ -172,6 +174,18 @@ final class MemberScenarioTest {
     @Tag("soak")
     void aRangeOfSeedsPassesAtTheSettleCap(Faults faults) {
         seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
+    }
+
+    /// A known fault: corrections of `ALERTS` from two owners have no order. Every page is right.
+    @Test
+    @Tag("long")
+    void aStarvedMemberCanKeepTheEarlierOfTwoCorrections() {
+        assertThat(MemberScenario.run(595013, Faults.STARVATION).violations())
+                .isNotEmpty()
+                .allSatisfy(each -> {
+                    assertThat(each.kind()).isEqualTo(Judge.Kind.WRONG_RECORD);
+                    assertThat(each.detail()).startsWith("a: ").contains("ALERTS");
+                });
     }
 
     private static LongStream seeds() {

@@ -262,7 +262,7 @@ final class Sender {
         List<Span> own = fold.ended().stream().filter(entry::overlaps).toList();
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
-        if (before.isEmpty() && situation.missed()) {
+        if (before.isEmpty() && situation.missed() && isLate(situation.now(), situation.at())) {
             // As after a rewind, a later date shows the pipeline that the end was found late.
             nextUpdate = later(nextUpdate, situation.at().plus(STEP));
         }
@@ -334,8 +334,12 @@ final class Sender {
     private static boolean wasSentLate(LedgerEntry entry) {
         return entry.fromBacklog()
                 || entry.start().isBefore(entry.id())
-                || entry.openedAt()
-                        .isAfter(entry.id().plus(RuleTiming.DEFAULT.rewinding().currentAge()));
+                || isLate(entry.openedAt(), entry.id());
+    }
+
+    /// The seconds of a failover do not count.
+    private static boolean isLate(Instant sent, Instant due) {
+        return sent.isAfter(due.plus(RuleTiming.DEFAULT.rewinding().currentAge()));
     }
 
     private void sendMissed(Kind kind) {

@@ -343,21 +343,23 @@ class SenderTest {
                 .isEmpty();
     }
 
-    /// A slow evaluation is no missed one.
+    /// A slow evaluation is no missed one, and a failover is no delay.
     @ParameterizedTest
     @CsvSource({
-        "true, COMPLETE, 100002",
-        "true, OVERDUE, 100002",
-        "false, COMPLETE, 100000",
-        "false, OVERDUE, 100000"
+        "true, 160, COMPLETE, 100002",
+        "true, 160, OVERDUE, 100002",
+        "true, 107, COMPLETE, 100000",
+        "false, 160, COMPLETE, 100000",
+        "false, 160, OVERDUE, 100000"
     })
-    void anEndIsDatedLaterIfItsEvaluationWasMissed(boolean missed, Sender.Input input, long date) {
+    void anEndIsDatedLaterIfItsEvaluationWasMissed(
+            boolean missed, long now, Sender.Input input, long date) {
         var sent = LedgerEntry.of(at(10), new LedgerEntry.Open(), at(10));
         var situation =
                 new Sender.Situation(
                         Sender.Occasion.EVALUATION,
                         at(100),
-                        at(160),
+                        at(now),
                         missed,
                         Duration.ofSeconds(60),
                         false,
