@@ -43,6 +43,17 @@ class BacklogsTest {
         assertThat(due).isEmpty();
     }
 
+    /// A known fault: these are the last samples of a punctual series, in a backlog that begins to
+    /// arrive no faster than real time. A rewind should see all of them.
+    @Test
+    void aSeriesThatEndsInASlowBacklogIsTakenForOldTimestamps() {
+        for (long at = 100; at <= 106; at += 2) {
+            arrive(at, at + 25);
+        }
+
+        assertThat(backlogs.firstUnseenAt(SERIES, 115_000)).isEqualTo(100_000);
+    }
+
     @ParameterizedTest
     @CsvSource({"15, 180, 1", "60, 180, 5", "300, 600, 1"})
     void aBacklogOfOldTimestampsIsDueWhenTheyHaveTheirUsualAge(int interval, int age, int batch) {
