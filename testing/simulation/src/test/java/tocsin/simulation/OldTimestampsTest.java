@@ -178,11 +178,7 @@ final class OldTimestampsTest {
         for (int i = 0; i < 100; i++) {
             exporter.send(
                     start.plus(step.multipliedBy(i < 27 ? i : i + 2)),
-                    List.of(
-                            errors(
-                                    "real",
-                                    start.plus(step.multipliedBy(i - AGE)),
-                                    i >= 30 && i < 30 + INCIDENT)));
+                    ofOneIncident(start, step, i));
         }
         exporter.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
 
@@ -230,13 +226,18 @@ final class OldTimestampsTest {
         cluster.at(from, () -> cluster.live().values().forEach(SimMember::reload));
     }
 
-    /// Sends the sample of step `i` with its batch. The incident begins at step 30.
+    /// Sends the sample of step `i` with its batch.
     private static void exportOneIncident(
             SimSender sender, Instant start, Duration step, int i, int batch) {
-        Instant old = start.plus(step.multipliedBy(i - AGE));
         sender.send(
                 start.plus(step.multipliedBy(Math.ceilDiv(i, batch) * (long) batch)),
-                List.of(errors("real", old, i >= 30 && i < 30 + INCIDENT)));
+                ofOneIncident(start, step, i));
+    }
+
+    /// The sample of step `i`. The incident begins at step 30.
+    private static List<Sample> ofOneIncident(Instant start, Duration step, int i) {
+        Instant old = start.plus(step.multipliedBy(i - AGE));
+        return List.of(errors("real", old, i >= 30 && i < 30 + INCIDENT));
     }
 
     private void assertTheIncidentPagedAsInPrometheus(Instant start, Duration step) {
