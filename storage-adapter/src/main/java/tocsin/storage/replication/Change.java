@@ -4,6 +4,7 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.SampleOrigin;
+import tocsin.storage.wal.WalRecords;
 
 /// An entry of a member's stream.
 sealed interface Change {
@@ -26,7 +27,22 @@ sealed interface Change {
     }
 
     /// A WAL record, which names series by the sender's ids.
-    record Samples(SampleOrigin origin, byte[] record) implements Change {
+    ///
+    /// @param version from the [CorrectionOrder]. It is encoded apart, in [Protocol.Changes]
+    record Samples(SampleOrigin origin, byte[] record, long version) implements Change {
+        Samples(SampleOrigin origin, byte[] record) {
+            this(origin, record, CorrectionOrder.UNVERSIONED);
+        }
+
+        /// Whether it replaces samples of alerts, which only a group's owner computes.
+        boolean isCorrection() {
+            return origin == SampleOrigin.MEMBER && WalRecords.isReplacing(record);
+        }
+
+        Samples withVersion(long newVersion) {
+            return new Samples(origin, record, newVersion);
+        }
+
         @Override
         public int bytes() {
             return OVERHEAD_BYTES + record.length;

@@ -18,6 +18,7 @@ record LocalReplica(
         DeletionLog deletions,
         CopyProgress progress,
         RejectedSeries rejected,
+        CorrectionOrder corrections,
         InstantSource clock,
         BlockingScheduler scheduler) {
     private static final String DIRECTORY = "replication";
@@ -41,6 +42,7 @@ record LocalReplica(
                 new DeletionLog(new StateFile(directory.resolve("deletions")), store, clock),
                 new CopyProgress(new StateFile(directory.resolve("progress")), store),
                 new RejectedSeries(store.replica().head()),
+                new CorrectionOrder(clock),
                 clock,
                 scheduler);
     }

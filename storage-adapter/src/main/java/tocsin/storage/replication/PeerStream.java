@@ -2,12 +2,10 @@ package tocsin.storage.replication;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.storage.codec.ByteIn;
 import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.replication.Protocol.Changes;
 import tocsin.storage.replication.Protocol.Poll;
 import tocsin.storage.replication.Protocol.Source;
-import tocsin.storage.wal.WalRecords;
 
 import java.io.IOException;
 import java.util.Collections;
@@ -170,10 +168,9 @@ final class PeerStream {
         var pending = new EnumMap<SampleOrigin, StreamedSamples>(SampleOrigin.class);
         for (Change change : changes) {
             switch (change) {
-                case Change.Samples(SampleOrigin origin, byte[] record) ->
-                        WalRecords.read(
-                                new ByteIn(record),
-                                pending.computeIfAbsent(origin, _ -> new StreamedSamples()));
+                case Change.Samples samples ->
+                        pending.computeIfAbsent(samples.origin(), _ -> new StreamedSamples())
+                                .add(samples);
                 case Change.Delete(DeleteRequest request) -> {
                     commit(pending, ids);
                     local.deletions().apply(List.of(request));
@@ -186,7 +183,8 @@ final class PeerStream {
     private void commit(Map<SampleOrigin, StreamedSamples> pending, PeerSeries ids)
             throws IOException, InterruptedException {
         for (var samples : pending.entrySet()) {
-            samples.getValue().commit(ids, local.head().batch(samples.getKey()));
+            samples.getValue()
+                    .commit(ids, local.head().batch(samples.getKey()), local.corrections());
         }
         pending.clear();
     }

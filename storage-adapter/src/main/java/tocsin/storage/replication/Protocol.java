@@ -65,7 +65,8 @@ final class Protocol {
         }
     }
 
-    /// A part of a stream.
+    /// A part of a stream. The versions of its corrections come last, where releases up to 0.3.0
+    /// neither send nor read them.
     ///
     /// @param gap whether the requested position was unavailable, so that the follower must copy
     /// @param backlogMillis the age of the oldest change that did not fit into this response
@@ -80,20 +81,32 @@ final class Protocol {
             List<Change> changes,
             List<Source> sources) {
         static Changes read(ByteIn in) throws CorruptDataException {
-            return new Changes(
-                    in.u64(),
-                    in.u8() != 0,
-                    in.uvarint(),
-                    in.uvarint(),
-                    Cursor.read(in),
-                    Lists.read(in, Change::read),
-                    in.hasMore() ? Lists.read(in, Source::read) : List.of());
+            var page =
+                    new Changes(
+                            in.u64(),
+                            in.u8() != 0,
+                            in.uvarint(),
+                            in.uvarint(),
+                            Cursor.read(in),
+                            Lists.read(in, Change::read),
+                            in.hasMore() ? Lists.read(in, Source::read) : List.of());
+            for (int i = 0; i < page.changes.size() && in.hasMore(); i++) {
+                if (page.changes.get(i) instanceof Change.Samples each && each.isCorrection()) {
+                    page.changes.set(i, each.withVersion(in.uvarint()));
+                }
+            }
+            return page;
         }
 
         void write(ByteOut out) {
             cursor.write(out.u64(streamId).u8(gap ? 1 : 0).uvarint(next).uvarint(backlogMillis));
             Lists.write(out, changes, Change::write);
             Lists.write(out, sources, Source::write);
+            for (Change change : changes) {
+                if (change instanceof Change.Samples each && each.isCorrection()) {
+                    out.uvarint(each.version());
+                }
+            }
         }
     }
 

@@ -1,8 +1,5 @@
 package tocsin.storage.replication;
 
-import tocsin.storage.head.SampleOrigin;
-import tocsin.storage.wal.WalRecords;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +21,7 @@ final class RecentCorrections {
 
     /// Keeps a change if it is a correction.
     void observe(long position, Change change) {
-        if (change instanceof Change.Samples(SampleOrigin origin, byte[] record)
-                && origin == SampleOrigin.MEMBER
-                && WalRecords.isReplacing(record)) {
+        if (change instanceof Change.Samples samples && samples.isCorrection()) {
             byPosition.put(position, change);
             bytes += change.bytes();
             while (bytes > MAX_BYTES) {

@@ -196,6 +196,8 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                 () -> true,
                 blocks::reviewIfNeeded);
         workers.repeat("save progress", SAVE_INTERVAL, () -> true, this::save);
+        workers.repeat(
+                "forget corrections", SAVE_INTERVAL, () -> true, local.corrections()::forgetOld);
     }
 
     /// Declares that this member has found its peers after starting, or has stopped waiting for
@@ -407,11 +409,19 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                     log.append(
                             records.stream()
                                     .map(record -> new Change.Samples(origin, record.toBytes()))
+                                    .map(this::versioned)
                                     .toList(),
                             origin == SampleOrigin.CLIENT);
             if (origin == SampleOrigin.CLIENT) {
                 writeStart.set(Math.min(writeStart.get(), first));
             }
+        }
+
+        /// Alone, this member may lack samples, and its results must not outrank others.
+        private Change.Samples versioned(Change.Samples change) {
+            return change.isCorrection() && !streams.isEmpty()
+                    ? local.corrections().written(change)
+                    : change;
         }
 
         @Override

@@ -18,6 +18,7 @@ import tocsin.storage.local.RecordedArrivals.Late;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -106,6 +107,47 @@ final class ReplicatedResultsTest {
         cluster.start("b");
 
         cluster.awaitContents(contents(ALERTS, 2));
+    }
+
+    @Test
+    void theLaterOfTwoOwnersCorrectionsWinsOnAMemberThatGetsItFirst() throws Exception {
+        cluster.start("c");
+        results("a").append(one(ALERTS, 1));
+        cluster.awaitContents(contents(ALERTS, 1));
+        cluster.dropped = request -> request.from().equals("c") && request.to().equals("a");
+        results("a").replace(one(ALERTS, 2));
+        eventually(() -> assertThat(cluster.contents("b")).isEqualTo(contents(ALERTS, 2)));
+        results("b").replace(one(ALERTS, 3));
+        eventually(() -> assertThat(cluster.contents("c")).isEqualTo(contents(ALERTS, 3)));
+
+        cluster.dropped = _ -> false;
+
+        assertThatAllHaveAfterTheirStreams(3);
+    }
+
+    @Test
+    void twoOwnersThatCorrectAtOnceAgree() throws Exception {
+        results("a").append(one(ALERTS, 1));
+        cluster.awaitContents(contents(ALERTS, 1));
+        cluster.dropped = _ -> true;
+        results("a").replace(one(ALERTS, 2));
+        results("b").replace(one(ALERTS, 4));
+        results("b").replace(one(ALERTS, 3));
+
+        cluster.dropped = _ -> false;
+
+        assertThatAllHaveAfterTheirStreams(3);
+    }
+
+    /// A sample at the end of a stream shows that it has been read.
+    private void assertThatAllHaveAfterTheirStreams(double alerts) throws Exception {
+        var expected = new HashMap<>(contents(ALERTS, alerts));
+        for (String member : List.of("a", "b")) {
+            Labels last = Labels.of("__name__", "ALERTS", "of", member);
+            results(member).append(one(last, 1));
+            expected.putAll(contents(last, 1));
+        }
+        cluster.awaitContents(expected);
     }
 
     @Test
