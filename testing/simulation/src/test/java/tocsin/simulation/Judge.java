@@ -35,7 +35,7 @@ final class Judge {
     private static final Duration MAX_SKEW = Duration.ofSeconds(2);
 
     /// The longest interval of a rule group.
-    private static final Duration EVALUATION_INTERVAL = Duration.ofSeconds(30);
+    static final Duration EVALUATION_INTERVAL = Duration.ofSeconds(30);
 
     /// The ways in which a run can be wrong.
     enum Kind {

@@ -48,7 +48,6 @@ final class MemberScenario {
     private static final Duration BATCHING = Duration.ofSeconds(5);
 
     private static final Duration MAX_SETTLE = Duration.ofSeconds(15);
-    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(30);
 
     /// The run goes on for this long after the last evaluation that is judged.
     private static final Duration AFTERWARDS = Duration.ofSeconds(25);
@@ -100,7 +99,9 @@ final class MemberScenario {
         /// All members are killed at once, and return within seconds of each other.
         ALL_DOWN,
         /// Each member in turn is stopped and started, twice. That excuses nothing.
-        ROLLING_RESTART;
+        ROLLING_RESTART,
+        /// Each sender twice stays behind by a steady delay, which looks like old timestamps.
+        STEADY_LAG;
 
         private final Optional<Kind> untidy;
 
@@ -176,7 +177,9 @@ final class MemberScenario {
         NavigableMap<Instant, List<Sample>> visible =
                 faults.untidy.map(this::sendUntidy).orElseGet(this::sendScrapes);
         firstEvaluated =
-                start.plus(WARM_UP).plus(LONGEST_INTERVAL).plus(reachedCap.orElse(BATCHING));
+                start.plus(WARM_UP)
+                        .plus(Judge.EVALUATION_INTERVAL)
+                        .plus(reachedCap.orElse(BATCHING));
         plan(faults);
         team.plan();
         cluster.time.advance(BOOT.plus(WARM_UP));
@@ -317,6 +320,7 @@ final class MemberScenario {
         switch (faults) {
             case NONE, OLD_TIMESTAMPS, JITTER, SLOW_CLOCK, SPARSE, NEW_PODS -> {}
             case LAG -> lag();
+            case STEADY_LAG -> steadyLag();
             case CRASHES -> crashes();
             case CRASHES_AND_LAG -> {
                 crashes();
@@ -352,6 +356,18 @@ final class MemberScenario {
                 Instant from = within(60 * minute, 60 * minute + 300);
                 Instant to = from.plusSeconds(random.nextInt(65, 240));
                 sender.stall(from, to);
+                disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
+            }
+        }
+    }
+
+    private void steadyLag() {
+        for (SimSender sender : senders) {
+            for (int minute : List.of(3, 13)) {
+                Instant from = within(60 * minute, 60 * minute + 300);
+                var delay = Duration.ofMillis(random.nextLong(65_000, 140_000));
+                Instant to = from.plus(delay).plusSeconds(random.nextInt(20, 100));
+                sender.fallBehind(from, to, delay);
                 disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
             }
         }

@@ -130,6 +130,7 @@ final class MemberScenarioTest {
                     STARVATION      |   2009 | a member is paused before it logs a delivery
                     STARVATION      |  11010 | a starved member delays one sample of a scrape
                     STARVATION      | 320206 | an extra page is withdrawn before an evaluation
+                    STARVATION      | 595013 | two owners' corrections arrive in reverse order
                     STARVATION      |1134554 | two members run the last evaluation before a takeover
                     STARVATION      |1139261 | a recorded series misses a sample before a rewind
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
@@ -174,18 +175,6 @@ final class MemberScenarioTest {
     @Tag("soak")
     void aRangeOfSeedsPassesAtTheSettleCap(Faults faults) {
         seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
-    }
-
-    /// A known fault: corrections of `ALERTS` from two owners have no order. Every page is right.
-    @Test
-    @Tag("long")
-    void aStarvedMemberCanKeepTheEarlierOfTwoCorrections() {
-        assertThat(MemberScenario.run(595013, Faults.STARVATION).violations())
-                .isNotEmpty()
-                .allSatisfy(each -> {
-                    assertThat(each.kind()).isEqualTo(Judge.Kind.WRONG_RECORD);
-                    assertThat(each.detail()).startsWith("a: ").contains("ALERTS");
-                });
     }
 
     private static LongStream seeds() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -140,6 +141,28 @@ final class OldTimestampsTest {
         }
         sender.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
         cluster.time.advance(step.multipliedBy(80));
+
+        assertTheIncidentPagedAsInPrometheus(start, step);
+    }
+
+    @Test
+    void anIncidentPagesIfItsPunctualSeriesEndsInABacklogBesideOldTimestamps() {
+        var random = new SplittableRandom(0);
+        Duration step = Duration.ofSeconds(15);
+        Instant start = start(random, 15, false);
+        var exporter = new SimSender(cluster, random.split());
+        var site = new SimSender(cluster, random.split());
+        for (int i = 0; i < 100; i++) {
+            Instant at = start.plus(step.multipliedBy(i));
+            exporter.send(at, List.of(errors("cloud", at.minus(step.multipliedBy(AGE)), false)));
+            site.send(at, List.of(sample("up", "prometheus", at, 1)));
+            if (i <= 30 + INCIDENT) {
+                site.send(at, List.of(errors("pod", at, i >= 30 && i < 30 + INCIDENT)));
+            }
+        }
+        site.stall(start.plus(step.multipliedBy(27)), start.plus(step.multipliedBy(60)));
+
+        cluster.time.advance(step.multipliedBy(100));
 
         assertTheIncidentPagedAsInPrometheus(start, step);
     }

@@ -19,10 +19,13 @@ final class SimSender {
 
     private final SimCluster cluster;
     private final RandomGenerator random;
-    private final ArrayDeque<Sample> queue = new ArrayDeque<>();
+    private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private final List<Accepted> accepted = new ArrayList<>();
     private boolean sending;
     private boolean stalled;
+    private Duration delay = Duration.ZERO;
+
+    private record Queued(Sample sample, Instant at) {}
 
     /// A request that a member has accepted.
     record Accepted(Instant at, String member, List<Sample> samples) {}
@@ -37,7 +40,21 @@ final class SimSender {
         cluster.at(
                 at,
                 () -> {
-                    queue.addAll(samples);
+                    samples.forEach(sample -> queue.add(new Queued(sample, cluster.time.now())));
+                    next();
+                    if (delay.isPositive()) {
+                        cluster.time.after(delay, this::next);
+                    }
+                });
+    }
+
+    /// Stalls for a delay, then stays that far behind, and catches up at the end.
+    void fallBehind(Instant from, Instant to, Duration by) {
+        cluster.at(from, () -> delay = by);
+        cluster.at(
+                to,
+                () -> {
+                    delay = Duration.ZERO;
                     next();
                 });
     }
@@ -58,15 +75,19 @@ final class SimSender {
     }
 
     private void next() {
-        if (sending || stalled || queue.isEmpty()) {
+        if (sending || stalled || !hasDue()) {
             return;
         }
         var batch = new ArrayList<Sample>();
-        while (batch.size() < MAX_SAMPLES && !queue.isEmpty()) {
-            batch.add(queue.remove());
+        while (batch.size() < MAX_SAMPLES && hasDue()) {
+            batch.add(queue.remove().sample());
         }
         sending = true;
         attempt(batch);
+    }
+
+    private boolean hasDue() {
+        return !queue.isEmpty() && !queue.element().at().plus(delay).isAfter(cluster.time.now());
     }
 
     private void attempt(List<Sample> batch) {

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import tocsin.duration.internal.Instants;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleHealth;
@@ -88,7 +89,7 @@ final class CatchUpPlanner {
     /// Applies the downtime policy to evaluations missed before `end`, and returns those to run.
     List<Tick> missedBefore(Instant end) {
         Instant known = context.progress().lastEvaluation(group.key());
-        Instant last = known.isAfter(plannedTo) ? known : plannedTo;
+        Instant last = Instants.later(known, plannedTo);
         Instant from = last.equals(Instant.MIN) ? loadedAfter : last;
         List<Instant> missed =
                 slots.between(from, end, context.settings().operation().mostCaughtUp() + 1);

@@ -63,7 +63,7 @@ final class SteadyAge {
 
     /// Whether there has been an earlier delivery, and the age has not fallen below all of them.
     boolean isKnown(long interval) {
-        return current >= least - interval / 4;
+        return least != UNKNOWN && current >= least - interval / 4;
     }
 
     long get() {

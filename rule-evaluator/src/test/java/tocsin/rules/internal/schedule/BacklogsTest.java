@@ -43,15 +43,22 @@ class BacklogsTest {
         assertThat(due).isEmpty();
     }
 
-    /// A known fault: these are the last samples of a punctual series, in a backlog that begins to
-    /// arrive no faster than real time. A rewind should see all of them.
+    /// The backlog begins to arrive no faster than real time, so the series has a steady age.
     @Test
-    void aSeriesThatEndsInASlowBacklogIsTakenForOldTimestamps() {
+    void aRewindSeesASeriesThatEndedInASlowBacklog() {
         for (long at = 100; at <= 106; at += 2) {
             arrive(at, at + 25);
         }
 
-        assertThat(backlogs.firstUnseenAt(SERIES, 115_000)).isEqualTo(100_000);
+        for (long at = 100; at <= 140; at += 2) {
+            long now = Math.min(at + 25, 141);
+            backlogs.arrived(Labels.of("__name__", "up"), 1_000 * at, true, () -> 1_000 * now);
+        }
+
+        backlogs.sweep(142_000);
+
+        assertThat(due).contains(new Backlogs.Range(100_000, 106_000));
+        assertThat(backlogs.firstUnseenAt(SERIES, 115_000)).isEqualTo(Long.MAX_VALUE);
     }
 
     @ParameterizedTest
