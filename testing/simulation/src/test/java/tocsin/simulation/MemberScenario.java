@@ -56,6 +56,10 @@ final class MemberScenario {
     private static final String SETTINGS =
             "{scopes: {label: tenant}, evaluation: {max_settle: %ds}}";
 
+    /// Their small delays recur, and so count as the usual age of samples.
+    private static final Set<Faults> RAISE_SETTLE =
+            Set.of(Faults.STARVATION, Faults.SLOW_LAG, Faults.CRASHES_AND_SLOW_LAG);
+
     static final String INHIBITING = "A00";
     static final String INHIBITED = "A10";
 
@@ -100,8 +104,10 @@ final class MemberScenario {
         ALL_DOWN,
         /// Each member in turn is stopped and started, twice. That excuses nothing.
         ROLLING_RESTART,
-        /// Each sender twice stays behind by a steady delay, which looks like old timestamps.
-        STEADY_LAG;
+        /// Each sender twice falls behind, stays there as old timestamps do, and catches up. Either
+        /// change may be slow.
+        SLOW_LAG,
+        CRASHES_AND_SLOW_LAG;
 
         private final Optional<Kind> untidy;
 
@@ -198,12 +204,11 @@ final class MemberScenario {
                 new Reference(seen -> new Oracle(groups, seen, loaded, end.plus(CALM)), visible)
                         .allowing(jitter, accepted(), records.values(), end)
                         .oracle();
-        // The stalls that a starved member causes recur, and so raise the settle time.
         Duration settle =
                 faults.untidy
                         .map(kind -> kind.settle)
                         .or(() -> reachedCap)
-                        .orElse(faults == Faults.STARVATION ? MAX_SETTLE : BATCHING);
+                        .orElse(RAISE_SETTLE.contains(faults) ? MAX_SETTLE : BATCHING);
         List<Judge.Violation> violations =
                 new ArrayList<>(
                         new Judge(
@@ -320,7 +325,11 @@ final class MemberScenario {
         switch (faults) {
             case NONE, OLD_TIMESTAMPS, JITTER, SLOW_CLOCK, SPARSE, NEW_PODS -> {}
             case LAG -> lag();
-            case STEADY_LAG -> steadyLag();
+            case SLOW_LAG -> slowLag();
+            case CRASHES_AND_SLOW_LAG -> {
+                crashes();
+                slowLag();
+            }
             case CRASHES -> crashes();
             case CRASHES_AND_LAG -> {
                 crashes();
@@ -361,13 +370,17 @@ final class MemberScenario {
         }
     }
 
-    private void steadyLag() {
+    private void slowLag() {
         for (SimSender sender : senders) {
             for (int minute : List.of(3, 13)) {
                 Instant from = within(60 * minute, 60 * minute + 300);
-                var delay = Duration.ofMillis(random.nextLong(65_000, 140_000));
-                Instant to = from.plus(delay).plusSeconds(random.nextInt(20, 100));
-                sender.fallBehind(from, to, delay);
+                Instant to = from.plusSeconds(random.nextInt(240, 290));
+                sender.fallBehind(
+                        from,
+                        to,
+                        Duration.ofMillis(random.nextLong(65_000, 140_000)),
+                        random.nextBoolean() ? 1_000 : random.nextDouble(1, 3),
+                        random.nextBoolean() ? 0.999 : random.nextDouble(0.5, 0.9));
                 disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
             }
         }

@@ -63,6 +63,9 @@ final class MemberScenarioTest {
                     LAG             | 520188 | a second extra page mutes that resolution again
                     LAG             | 641125 | a resolution is under way as its incident is judged
                     LAG             | 650065 | a muted resolution has joined a later incident
+                    SLOW_LAG        |10000003| a sender falls behind slowly
+                    SLOW_LAG        |10000049| a series ends as its sender falls behind
+                    SLOW_LAG        |10100399| a sample arrives between a recording and its alert
                     CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
@@ -72,6 +75,10 @@ final class MemberScenarioTest {
                     CRASHES_AND_LAG | 220156 | a hidden incident's end closes an earlier page
                     CRASHES_AND_LAG | 225002 | a member crashes just after it withdraws an inhibitor
                     CRASHES_AND_LAG | 228196 | a hold joins two incidents of an inhibitor
+                    CRASHES_AND_SLOW_LAG | 10000028 | an owner restarts while a sender is behind
+                    CRASHES_AND_SLOW_LAG | 10000131 | a sender's first late sample arrives in a downtime
+                    CRASHES_AND_SLOW_LAG | 10000376 | a repeated evaluation finds part of an incident
+                    CRASHES_AND_SLOW_LAG | 10100411 | a rewind finds part of one before an extra page
                     PARTITION       |      2 | an incident lies wholly in a backlog
                     PARTITION       |     77 | both sides resolve an incident
                     PARTITION       |     83 | a group moves during a rewind

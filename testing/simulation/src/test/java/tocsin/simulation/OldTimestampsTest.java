@@ -110,6 +110,14 @@ final class OldTimestampsTest {
                                 .noneMatch(each -> Double.isNaN(each.value())));
     }
 
+    /// In the first, another sender's backlog begins two minutes after the old series. In the
+    /// second, a member that has just restarted is given a group twice.
+    @ParameterizedTest
+    @ValueSource(longs = {10200321, 10200323})
+    void regressionSeedsPass(long seed) {
+        manySeedsPass(seed);
+    }
+
     @ParameterizedTest
     @MethodSource
     @Tag("soak")

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /// Sends samples through a load balancer as Prometheus does: in order, one request at a time, and
@@ -19,13 +20,11 @@ final class SimSender {
 
     private final SimCluster cluster;
     private final RandomGenerator random;
-    private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+    private final ArrayDeque<Sample> queue = new ArrayDeque<>();
     private final List<Accepted> accepted = new ArrayList<>();
     private boolean sending;
     private boolean stalled;
-    private Duration delay = Duration.ZERO;
-
-    private record Queued(Sample sample, Instant at) {}
+    private Function<Instant, Duration> delays = _ -> Duration.ZERO;
 
     /// A request that a member has accepted.
     record Accepted(Instant at, String member, List<Sample> samples) {}
@@ -40,23 +39,36 @@ final class SimSender {
         cluster.at(
                 at,
                 () -> {
-                    samples.forEach(sample -> queue.add(new Queued(sample, cluster.time.now())));
-                    next();
+                    Duration delay = delays.apply(at);
                     if (delay.isPositive()) {
-                        cluster.time.after(delay, this::next);
+                        cluster.time.after(delay, () -> enqueue(samples));
+                    } else {
+                        enqueue(samples);
                     }
                 });
     }
 
-    /// Stalls for a delay, then stays that far behind, and catches up at the end.
-    void fallBehind(Instant from, Instant to, Duration by) {
-        cluster.at(from, () -> delay = by);
-        cluster.at(
-                to,
-                () -> {
-                    delay = Duration.ZERO;
-                    next();
-                });
+    private void enqueue(List<Sample> samples) {
+        queue.addAll(samples);
+        next();
+    }
+
+    /// Falls behind, stays there, and has caught up at the end.
+    ///
+    /// @param rise by how many seconds the delay grows with each second of samples
+    /// @param fall by how many it shrinks. It is below 1, which would send the backlog at once
+    void fallBehind(Instant from, Instant to, Duration by, double rise, double fall) {
+        Function<Instant, Duration> others = delays;
+        delays =
+                at -> {
+                    double millis =
+                            Math.min(
+                                    rise * Duration.between(from, at).toMillis(),
+                                    fall * Duration.between(at, to).toMillis());
+                    return millis > 0
+                            ? Duration.ofMillis(Math.min((long) millis, by.toMillis()))
+                            : others.apply(at);
+                };
     }
 
     /// Sends nothing for a while.
@@ -75,19 +87,15 @@ final class SimSender {
     }
 
     private void next() {
-        if (sending || stalled || !hasDue()) {
+        if (sending || stalled || queue.isEmpty()) {
             return;
         }
         var batch = new ArrayList<Sample>();
-        while (batch.size() < MAX_SAMPLES && hasDue()) {
-            batch.add(queue.remove().sample());
+        while (batch.size() < MAX_SAMPLES && !queue.isEmpty()) {
+            batch.add(queue.remove());
         }
         sending = true;
         attempt(batch);
-    }
-
-    private boolean hasDue() {
-        return !queue.isEmpty() && !queue.element().at().plus(delay).isAfter(cluster.time.now());
     }
 
     private void attempt(List<Sample> batch) {

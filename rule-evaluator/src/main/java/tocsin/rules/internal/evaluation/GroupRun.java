@@ -99,7 +99,8 @@ public final class GroupRun {
             if (!selected.contains(rule) || !isPermitted(rule)) {
                 begun.set(i);
                 done.set(i);
-            } else if (tick.again()) {
+            } else if (tick.again()
+                    && (rule.isAlerting() || !rule.state().wroteBefore(tick.slot()))) {
                 rule.state().forgetSeries();
             }
         }

@@ -45,6 +45,7 @@ final class RuleRewind {
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
     private Optional<Map<Labels, Long>> open = Optional.empty();
+    private Instant last = Instant.MIN;
     private boolean failed;
 
     /// The alerts whose last incident ended while samples were missing.
@@ -101,6 +102,7 @@ final class RuleRewind {
                         case RuleSpec.Alerting spec -> fold(spec, slot, result);
                     };
             series = Optional.of(samples.stream().map(Sample::labels).collect(Collectors.toSet()));
+            last = slot;
             failed = false;
             return samples;
         }
@@ -160,7 +162,7 @@ final class RuleRewind {
             rule.state().lateData(inputs.summary().filter(_ -> context.stored().holds(rule)));
             refold.get().lastFired().ifPresent(rule.state()::fired);
         }
-        rule.state().wrote(series.get());
+        rule.state().wrote(series.get(), last);
     }
 
     void close() {

@@ -262,7 +262,7 @@ final class RuleRun {
             return;
         }
         Duration took = took();
-        rule.state().wrote(series);
+        rule.state().wrote(series, tick.slot());
         if (overtaken || !permitted.getAsBoolean()) {
             rule.state().forgetSeries();
         }

@@ -22,6 +22,7 @@ public final class RuleState implements Cloneable {
 
     private EvaluationHistory history = new EvaluationHistory();
     private Set<Labels> written = new HashSet<>();
+    private Instant writtenFor = Instant.MIN;
     private RuleHealth health = RuleHealth.UNKNOWN;
     private String lastError = "";
     private Optional<Instant> lastEvaluation = Optional.empty();
@@ -236,8 +237,14 @@ public final class RuleState implements Cloneable {
         unknownSeries = false;
     }
 
-    public void wrote(Set<Labels> series) {
+    /// Whether the series are those of an evaluation before this one.
+    public boolean wroteBefore(Instant slot) {
+        return writtenFor.isBefore(slot);
+    }
+
+    public void wrote(Set<Labels> series, Instant slot) {
         written = series;
+        writtenFor = slot;
         unknownSeries = false;
     }
 

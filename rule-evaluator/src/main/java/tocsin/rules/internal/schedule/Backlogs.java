@@ -30,6 +30,9 @@ final class Backlogs {
     /// About 30 MiB, since the labels are the store's. Further series share a run by their name.
     private static final int MAX_SERIES = 200_000;
 
+    /// Samples arrive in real time if their age changes by at most a tenth of their interval.
+    private static final int STEADY_DIVISOR = 10;
+
     private final RuleTiming.Rewinding timing;
     private final Supplier<Duration> maxSettle;
     private final BiConsumer<Labels, Range> onDue;
@@ -44,10 +47,18 @@ final class Backlogs {
     private final Map<String, Long> oldMetrics = new ConcurrentHashMap<>();
 
     private final long started;
+
+    /// Where the backlogs may have begun that are older than this process.
+    private volatile long inherited = Long.MAX_VALUE;
+
+    private final AtomicLong oldestBehind = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
 
-    /// When the first of the backlogs began to arrive that have become due since the last sweep.
+    /// When the first of the backlogs began to arrive that have become due since the last sweep,
+    /// and their oldest timestamp.
     private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
+
+    private final AtomicLong dueFrom = new AtomicLong(Long.MAX_VALUE);
 
     /// Late samples that arrived before this time have been reported, unless they are no backlog's.
     private volatile long sweptAt = Long.MIN_VALUE;
@@ -73,13 +84,22 @@ final class Backlogs {
         private long peakAge = Long.MIN_VALUE;
         private long count;
         private boolean backlog;
-        private @Nullable Range unreported;
+
+        /// The first timestamp of its late samples, and of those that led up to them.
+        private long lateFrom = Long.MAX_VALUE;
 
         /// When the first of them arrived.
+        private long lateSince = Long.MAX_VALUE;
+
+        private @Nullable Range unreported;
+
+        /// When the first of those arrived.
         private long unreportedSince;
 
-        /// When the last sample arrived that was too old for jitter.
-        private volatile long lastOld = Long.MIN_VALUE;
+        private volatile long lastLate = Long.MIN_VALUE;
+
+        /// Whether a sample was too old for jitter.
+        private boolean wasOld;
 
         Run(long now, boolean ofOneSeries) {
             this.ofOneSeries = ofOneSeries;
@@ -119,12 +139,30 @@ final class Backlogs {
             return lastArrival - newest <= currentAge(interval);
         }
 
+        /// Jitter is over sooner than a run of old samples, whose sender may catch up slowly.
         boolean isOverAt(long timestamp, long now) {
             long interval = (Math.max(newest, timestamp) - oldest) / Math.max(1, count);
             return count > 0
                     && timestamp > newest
                     && isCurrent(interval)
-                    && now - lastArrival >= timestamp - newest - interval / 2;
+                    && growth(timestamp, now) >= -interval / (wasOld ? STEADY_DIVISOR : 2);
+        }
+
+        /// By how much a sample is older on arrival than the newest was.
+        long growth(long timestamp, long now) {
+            return now - timestamp - (lastArrival - newest);
+        }
+
+        /// A sender that falls behind slowly is current at first, which ends one run after another.
+        void continueIfOlder(Run before, long timestamp, long now) {
+            if (before.unreported != null
+                    && before.growth(timestamp, now)
+                            > (timestamp - before.newest) / STEADY_DIVISOR) {
+                unreported = before.unreported;
+                lateFrom = before.lateFrom;
+                lateSince = before.lateSince;
+                unreportedSince = before.unreportedSince;
+            }
         }
 
         void add(Labels series, long timestamp, boolean late, long now) {
@@ -140,12 +178,7 @@ final class Backlogs {
                 oldMetrics.put(series.get(Labels.METRIC_NAME), now);
             }
             if (late) {
-                var range = new Range(timestamp, timestamp);
-                unreportedSince = unreported == null ? now : unreportedSince;
-                unreported = unreported == null ? range : unreported.with(range);
-                if (now - timestamp > timing.currentAge().toMillis()) {
-                    lastOld = now;
-                }
+                addLate(timestamp, now);
             }
             if (!backlog
                     && count > 1
@@ -155,11 +188,29 @@ final class Backlogs {
                 onFound.run();
             }
             if (backlog && unreported != null && isCurrent(interval())) {
-                dueSince.accumulateAndGet(unreportedSince, Math::min);
-                report(series, Long.MIN_VALUE);
+                dueFrom.accumulateAndGet(lateFrom, Math::min);
+                dueSince.accumulateAndGet(lateSince, Math::min);
+                report(series);
             }
-            if (now <= disturbed.newest() && hasCaughtUp()) {
-                report(series, disturbed.oldest());
+            if (now <= disturbed.newest()
+                    && unreportedSince >= disturbed.oldest()
+                    && hasCaughtUp()) {
+                report(series);
+            }
+        }
+
+        private void addLate(long timestamp, long now) {
+            lateFrom = Math.min(lateFrom, timestamp);
+            lateSince = Math.min(lateSince, now);
+            // Rewinds hide old timestamps, also those that have been reported.
+            var range = new Range(isAlwaysOld() ? lateFrom : timestamp, timestamp);
+            unreportedSince = unreported == null ? now : unreportedSince;
+            unreported = unreported == null ? range : unreported.with(range);
+            lastLate = now;
+            if (!wasOld && now - timestamp > timing.currentAge().toMillis()) {
+                wasOld = true;
+                oldestBehind.accumulateAndGet(lateFrom, Math::min);
+                onFound.run();
             }
         }
 
@@ -181,9 +232,18 @@ final class Backlogs {
             return oldest < started ? unseen : Math.max(oldest, unseen);
         }
 
-        void report(Labels series, long arrivedSince) {
-            if (unreported != null && unreportedSince >= arrivedSince) {
-                onDue.accept(series, unreported);
+        void reportIf(Predicate<Run> selected, Labels series) {
+            update(() -> {
+                if (selected.test(this)) {
+                    report(series);
+                }
+            });
+        }
+
+        void report(Labels series) {
+            if (unreported != null) {
+                long from = wasOld ? withInherited(unreported.oldest()) : unreported.oldest();
+                onDue.accept(series, new Range(from, unreported.newest()));
                 unreported = null;
                 // The ages were those of a backlog, and its rewind must see the samples in time.
                 age = new SteadyAge(lastArrival);
@@ -192,7 +252,7 @@ final class Backlogs {
     }
 
     /// @param onDue receives the late samples that are due for a rewind
-    /// @param onFound called when [#oldestArriving] may have changed
+    /// @param onFound called when [#oldestArriving] or [#oldestBehind] may have changed
     Backlogs(
             RuleTiming.Rewinding timing,
             Supplier<Duration> maxSettle,
@@ -204,6 +264,15 @@ final class Backlogs {
         this.maxSettle = maxSettle;
         this.onDue = onDue;
         this.onFound = onFound;
+    }
+
+    /// Notes a time from which a sender may have been behind when this process started.
+    void continueFrom(Instant behindSince) {
+        inherited = Math.min(inherited, behindSince.toEpochMilli());
+    }
+
+    private long withInherited(long timestamp) {
+        return timestamp < started ? Math.min(timestamp, inherited) : timestamp;
     }
 
     /// Whether any series has a run, so that its punctual samples matter.
@@ -239,16 +308,21 @@ final class Backlogs {
                     run == null
                             ? runs.computeIfAbsent(series, _ -> new Run(now, key.equals(labels)))
                             : run;
+            if (before != null && run == null) {
+                before.update(() ->
+                        current.update(() -> current.continueIfOlder(before, timestamp, now)));
+            }
             current.update(() -> current.add(key, timestamp, late, now));
         }
     }
 
-    /// Whether old samples of a series have just arrived that no rewind has been asked to cover.
-    /// Its timestamps may then show no gap, although the fold has not seen them.
+    /// Whether late samples of a series have just arrived that no rewind has been asked to cover.
+    /// Its timestamps may then show no gap, although the fold or a recording rule has not seen
+    /// them.
     boolean isArriving(Labels series, long now) {
         Run run = runs.get(series);
         return run != null
-                && run.lastOld >= Math.max(sweptAt, now - timing.currentAge().toMillis());
+                && run.lastLate >= Math.max(sweptAt, now - timing.currentAge().toMillis());
     }
 
     /// The names of the metrics that may have series whose timestamps are always old.
@@ -264,12 +338,21 @@ final class Backlogs {
     }
 
     /// Reports the late series that arrived with the backlogs which have become due. They are too
-    /// short to be backlogs themselves, or have ended inside them.
+    /// short to be backlogs themselves, or have ended inside them. If a sender falls behind slowly,
+    /// the first late samples of its series arrive far apart, but have similar timestamps.
     void sweep(long now) {
         long since = dueSince.getAndSet(Long.MAX_VALUE);
         if (since < Long.MAX_VALUE) {
             sweptAt = now;
-            report(since - timing.currentAge().toMillis(), _ -> true);
+            long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
+            long slack = timing.currentAge().toMillis();
+            Predicate<Run> withThem =
+                    run ->
+                            run.unreportedSince >= since - slack
+                                    || (run.lateFrom >= from - 4 * slack
+                                            && run.lateFrom <= from + slack
+                                            && !(run.isAlwaysOld() && run.age.isDelivered(now)));
+            report(withThem, withThem);
         }
     }
 
@@ -277,24 +360,27 @@ final class Backlogs {
     /// however little they were late. Around a fault of a member, that is no jitter.
     void disturbed(long from, long until) {
         disturbed = new Range(from, until);
-        report(from, Run::hasCaughtUp);
+        Predicate<Run> since = run -> run.unreportedSince >= from;
+        report(since, since.and(Run::hasCaughtUp));
     }
 
-    /// @param selected applies to the runs that go on. One that has ended is current
-    private void report(long arrivedSince, Predicate<Run> selected) {
-        ended.forEach((run, series) -> run.update(() -> run.report(series, arrivedSince)));
-        runs.forEach((series, run) ->
-                run.update(() -> {
-                    if (selected.test(run)) {
-                        run.report(series, arrivedSince);
-                    }
-                }));
+    private void report(Predicate<Run> ofEnded, Predicate<Run> ofOthers) {
+        ended.forEach((run, series) -> run.reportIf(ofEnded, series));
+        runs.forEach((series, run) -> run.reportIf(ofOthers, series));
     }
 
     /// The oldest timestamp of the backlogs that are not due yet, or [Instant#MAX].
     Instant oldestArriving() {
-        long oldest = oldestArriving.get();
-        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(oldest);
+        return instant(oldestArriving.get());
+    }
+
+    /// Likewise for the series that have recently begun to be old, and may yet show a backlog.
+    Instant oldestBehind() {
+        return instant(oldestBehind.get());
+    }
+
+    private Instant instant(long oldest) {
+        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(withInherited(oldest));
     }
 
     /// Forgets the series that have fallen silent. A backlog that takes longer to arrive than a
@@ -302,15 +388,17 @@ final class Backlogs {
     void forgetOld(long now) {
         long recent = now - timing.budget().toMillis();
         oldestArriving.set(Long.MAX_VALUE);
+        oldestBehind.set(Long.MAX_VALUE);
         oldMetrics.values().removeIf(confirmed -> confirmed < now - timing.reach().toMillis());
         ended.keySet().removeIf(run -> run.lastArrival < now - 4 * timing.currentAge().toMillis());
         runs.values()
                 .removeIf(run ->
                         run.locked(() -> {
-                            if (run.backlog
-                                    && run.unreported != null
-                                    && run.unreportedSince > recent) {
-                                oldestArriving.accumulateAndGet(run.unreported.oldest(), Math::min);
+                            if (run.unreported != null
+                                    && run.unreportedSince > recent
+                                    && (run.backlog || run.wasOld)) {
+                                (run.backlog ? oldestArriving : oldestBehind)
+                                        .accumulateAndGet(run.unreported.oldest(), Math::min);
                             }
                             return run.lastArrival < recent;
                         }));

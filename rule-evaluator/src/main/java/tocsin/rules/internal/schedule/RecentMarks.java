@@ -14,7 +14,7 @@ final class RecentMarks {
     private final long periodNanos;
     private long period;
     private Map<String, Instant> current = new HashMap<>();
-    private Map<String, Instant> previous = Map.of();
+    private Map<String, Instant> previous = new HashMap<>();
 
     RecentMarks(EventLoop loop, Duration period) {
         this.loop = loop;
@@ -34,10 +34,15 @@ final class RecentMarks {
                 previous.getOrDefault(ruleKey, Instant.MAX));
     }
 
+    void forget(String ruleKey) {
+        current.remove(ruleKey);
+        previous.remove(ruleKey);
+    }
+
     private void age() {
         long now = Math.floorDiv(loop.monotonicNanos(), periodNanos);
         if (now != period) {
-            previous = now == period + 1 ? current : Map.of();
+            previous = now == period + 1 ? current : new HashMap<>();
             current = new HashMap<>();
             period = now;
         }

@@ -228,6 +228,7 @@ final class RewindQueue {
         for (Rule rule : group.alertingRules()) {
             Instant from =
                     earlier(unfinished, (handedOver ? newStandby : standby).oldest(rule.key()));
+            standby.forget(rule.key());
             if (from.isBefore(Instant.MAX)) {
                 mark(rule.key(), from);
             }

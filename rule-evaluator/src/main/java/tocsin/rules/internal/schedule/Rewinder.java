@@ -28,11 +28,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ final class Rewinder implements LateSamples {
     /// A member's status names the unfinished rewinds of alerting rules, which a new owner repeats.
     /// Its status with this suffix has all that its own next process must repeat.
     private static final String OWN = "/own";
+
+    /// This one says since when senders are behind, for a member that starts before they catch up.
+    private static final String BEHIND = "/behind" + OWN;
 
     private final RuleContext context;
     private final EventLoop loop;
@@ -186,6 +190,7 @@ final class Rewinder implements LateSamples {
     private void continueFrom(RewindStatus status) {
         resumesAt = loop.monotonicNanos() + settle.get().toNanos();
         Instant unseen = status.updatedAt().minus(context.settings().operation().maxSettle());
+        arrivals.backlogs().continueFrom(unseen);
         for (RuleIndex.Entry entry : queue.index().all()) {
             Instant unwatched = Instant.ofEpochMilli(entry.expression().oldestUnwatched());
             Instant known = status.pending().filter(unwatched::isAfter).orElse(unwatched);
@@ -233,13 +238,19 @@ final class Rewinder implements LateSamples {
         if (handedOver && group.readsPushedSamples()) {
             resumesAt = loop.monotonicNanos();
         }
-        var unfinished = new ArrayList<>(List.of(Instant.MAX));
-        Instant reach = loop.now().minus(timing.reach());
+        Optional<Instant> unfinished = pending(key -> !key.endsWith(OWN), timing.reach());
+        queue.acquired(group, unfinished.orElse(Instant.MAX), handedOver);
+    }
+
+    /// The oldest time in some of the members' statuses.
+    private Optional<Instant> pending(Predicate<String> keys, Duration maxAge) {
+        var times = new ArrayList<Instant>();
+        Instant since = loop.now().minus(maxAge);
         statuses.forEach((key, status) ->
                 status.pending()
-                        .filter(_ -> !key.endsWith(OWN) && status.updatedAt().isAfter(reach))
-                        .ifPresent(unfinished::add));
-        queue.acquired(group, Collections.min(unfinished), handedOver);
+                        .filter(_ -> keys.test(key) && status.updatedAt().isAfter(since))
+                        .ifPresent(times::add));
+        return times.stream().min(Comparator.naturalOrder());
     }
 
     @Override
@@ -405,10 +416,13 @@ final class Rewinder implements LateSamples {
 
     /// A new process would see only the rest of a backlog that is still arriving.
     private void publish(boolean mayAdvance) {
+        pending(key -> key.endsWith(BEHIND), timing.budget())
+                .ifPresent(arrivals.backlogs()::continueFrom);
         OldestMarks marks = unfinished().with(recentlyRewound);
         Instant arriving = arrivals.backlogs().oldestArriving();
         publish(context.self(), marks.alerting(), mayAdvance);
         publish(context.self() + OWN, earlier(marks.any(), arriving), mayAdvance);
+        publish(context.self() + BEHIND, arrivals.backlogs().oldestBehind(), mayAdvance);
     }
 
     private void publish(String key, Instant pending, boolean mayAdvance) {

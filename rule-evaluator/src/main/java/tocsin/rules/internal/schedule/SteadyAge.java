@@ -66,6 +66,11 @@ final class SteadyAge {
         return least != UNKNOWN && current >= least - interval / 4;
     }
 
+    /// Whether the deliveries go on.
+    boolean isDelivered(long now) {
+        return (now - deliveredAt) / 2 < pause;
+    }
+
     long get() {
         return Math.min(previous, current);
     }

@@ -143,13 +143,7 @@ final class Sender {
                         Kind.RESOLVED,
                         Collections.max(ledger, Comparator.comparing(LedgerEntry::updatedAt)));
             }
-            Optional<Span> unsure =
-                    fold.ended().stream()
-                            .filter(incident ->
-                                    input == Input.OVERDUE
-                                            && isLatest(incident)
-                                            && hold(incident.end(), Optional.empty()).isPresent())
-                            .findFirst();
+            Optional<Span> unsure = fold.ended().stream().filter(this::mayGoOn).findFirst();
             sendMissed(Kind.MISSED, unsure.map(Span::start).orElse(Instant.MAX));
             unsure.ifPresentOrElse(
                     incident -> openAndHold(incident, firedAt.isPresent()),
@@ -215,9 +209,12 @@ final class Sender {
                 fires ? new Open() : hold(end, Optional.empty()).orElseThrow());
     }
 
-    /// Whether an incident began after all that have been resolved. Only then can it be open.
-    private boolean isLatest(Span incident) {
-        return afterClosed(incident.start()).equals(incident.start());
+    /// Whether an incident may have ended for lack of samples. It can only be open if it began
+    /// after all that have been resolved.
+    private boolean mayGoOn(Span incident) {
+        return input == Input.OVERDUE
+                && afterClosed(incident.start()).equals(incident.start())
+                && hold(incident.end(), Optional.empty()).isPresent();
     }
 
     /// An incident whose resolution was sent stays closed, so the rest of it is a new one.
@@ -259,7 +256,11 @@ final class Sender {
     }
 
     private void end(LedgerEntry entry) {
-        List<Span> own = fold.ended().stream().filter(entry::overlaps).toList();
+        // An extra page continues an incident that would have been held until then.
+        List<Span> own =
+                fold.ended().stream()
+                        .filter(foldStart(entry).isPresent() ? entry::overlaps : this::mayGoOn)
+                        .toList();
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
         if (before.isEmpty() && situation.missed() && isLate(situation.now(), situation.at())) {
@@ -276,7 +277,7 @@ final class Sender {
                         .filter(_ -> input != Input.COMPLETE || (before.isPresent() && pending))
                         .filter(_ -> !extra || fold.ended().stream().noneMatch(this::isUnknown));
         if (hold.isPresent()) {
-            sendMissed(Kind.OVERTAKEN);
+            sendMissed(Kind.OVERTAKEN, start);
             refresh(entry, hold.get(), start);
         } else {
             change(

@@ -24,7 +24,7 @@ class RuleStateTest {
     @Test
     void aReloadHandsOnWhatTheRuleHasLearned() {
         before.definedSince(NOW);
-        before.wrote(SERIES);
+        before.wrote(SERIES, Instant.EPOCH);
         before.succeeded(NOW, MINUTE, 1);
         before.fired(NOW);
         before.withhold();
@@ -42,7 +42,7 @@ class RuleStateTest {
 
     @Test
     void whatBelongsToOneVersionIsNotHandedOn() {
-        before.wrote(SERIES);
+        before.wrote(SERIES, Instant.EPOCH);
         before.unconfirmedSince(NOW);
         before.keepAlive(NOW, MINUTE);
         before.moved();
@@ -54,7 +54,7 @@ class RuleStateTest {
 
     @Test
     void anEvaluationThatEndsInTheOldGroupDoesNotChangeTheSuccessor() {
-        before.wrote(SERIES);
+        before.wrote(SERIES, Instant.EPOCH);
         RuleState next = reloaded();
         before.forgetSeries();
         before.history().add(EvaluationHistory.Evaluation.skipped(NOW, NOW, "paused"));

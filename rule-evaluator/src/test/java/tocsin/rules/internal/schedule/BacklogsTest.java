@@ -11,6 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -20,13 +21,16 @@ class BacklogsTest {
     private static final int HOUR = 3_600;
 
     private final List<Backlogs.Range> due = new ArrayList<>();
-    private final Backlogs backlogs =
-            new Backlogs(
-                    RuleTiming.DEFAULT.rewinding(),
-                    () -> Duration.ofSeconds(15),
-                    (_, range) -> due.add(range),
-                    () -> {},
-                    0);
+    private final Backlogs backlogs = startedAt(0);
+
+    private Backlogs startedAt(long seconds) {
+        return new Backlogs(
+                RuleTiming.DEFAULT.rewinding(),
+                () -> Duration.ofSeconds(15),
+                (_, range) -> due.add(range),
+                () -> {},
+                1_000 * seconds);
+    }
 
     /// Times are seconds. Evaluations have read up to 6 s ago.
     private void arrive(long timestamp, long now) {
@@ -73,6 +77,85 @@ class BacklogsTest {
         assertThat(due.getFirst().oldest() / 1_000).isBetween(HOUR - age - 300L, HOUR - (long) age);
         assertThat(backlogs.firstUnseenAt(SERIES, 1_000L * HOUR))
                 .isEqualTo(1_000L * (HOUR - age) + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3", "3, 14", "60, 3"})
+    void aSenderThatFallsBehindOrCatchesUpSlowlyIsRewoundFromItsFirstLateSample(
+            int rise, int fall) {
+        long at = 600;
+        for (int age = 7; age < 60; age += rise, at += 15) {
+            arrive(at, at + age);
+        }
+        for (int age = 60; age > 0; age -= fall, at += 15) {
+            arrive(at, at + age);
+        }
+
+        assertThat(due.getFirst().oldest()).isEqualTo(600_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 500", "700, 600"})
+    void aBacklogThatIsOlderThanTheProcessBeginsWhereAMemberSawIt(int seen, int expected) {
+        var restarted = startedAt(690);
+        restarted.continueFrom(Instant.ofEpochSecond(seen));
+
+        for (long at = 600; at <= 720; at += 15) {
+            restarted.arrived(SERIES, 1_000 * at, true, () -> 725_000);
+        }
+
+        assertThat(due.getFirst().oldest()).isEqualTo(1_000L * expected);
+    }
+
+    /// The samples of another series arrive long after those that have nearly the same timestamps.
+    @ParameterizedTest
+    @CsvSource({"2, true", "12, false"})
+    void aBacklogIncludesASeriesThatEndedAsItBeganButNoOldTimestamps(
+            int samples, boolean included) {
+        for (int i = 0; i < samples; i++) {
+            arrive(590 + 15 * i, 630 + 15 * i);
+        }
+
+        catchUp(600, 800);
+
+        assertThat(due)
+                .isEqualTo(included ? List.of(new Backlogs.Range(590_000, 605_000)) : List.of());
+    }
+
+    @Test
+    void reportedSamplesAreDueAgainIfRewindsHaveHiddenThemSince() {
+        for (long at = 600; at <= 690; at += 15) {
+            arrive(at, at + 100);
+            if (at == 630) {
+                catchUp(620, 730);
+                assertThat(due).contains(new Backlogs.Range(600_000, 630_000));
+                due.clear();
+            }
+        }
+        assertThat(backlogs.firstUnseenAt(SERIES, 650_000)).isEqualTo(600_000);
+
+        for (long at = 705; at <= 795; at += 15) {
+            arrive(at, 800);
+        }
+
+        assertThat(due.getFirst().oldest()).isEqualTo(600_000);
+    }
+
+    @Test
+    void oneLateSampleShowsThatARecordingRuleMayHaveMissedIt() {
+        arrive(100, 118);
+
+        assertThat(backlogs.isArriving(SERIES, 120_000)).isTrue();
+        assertThat(backlogs.isArriving(SERIES, 150_000)).isFalse();
+    }
+
+    /// Another series delivers its backlog at once.
+    private void catchUp(long from, long now) {
+        for (long at = from; at <= now; at += 15) {
+            backlogs.arrived(Labels.of("__name__", "up"), 1_000 * at, true, () -> 1_000 * now);
+        }
+        due.clear();
+        backlogs.sweep(1_000 * now);
     }
 
     @Test

@@ -324,6 +324,24 @@ class SenderTest {
                 .containsExactly(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    OVERDUE  | FOUND_LATE 60 Held
+                    COMPLETE | RESOLVED 90 Closed, MISSED 60 Closed
+                    """)
+    void anExtraPageContinuesAnIncidentThatMayHaveEndedForLackOfSamples(
+            Sender.Input input, String messages) {
+        var extra = LedgerEntry.of(at(90), new LedgerEntry.Open(), at(90));
+        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(60), at(80))));
+
+        assertThat(Sender.decide(fold, List.of(extra), input, at100(Sender.Occasion.REWIND)))
+                .extracting(SenderTest::describe)
+                .containsExactly(messages.split(", "));
+    }
+
     @Test
     void aMissedEvaluationDoesNotEndAnIncidentThatBeganAfterIt() {
         var sent = LedgerEntry.of(at(115), new LedgerEntry.Open(), at(115));
