@@ -111,7 +111,12 @@ final class RuleQuery {
                         List.of(),
                         alerts,
                         OverdueInputs.find(
-                                alerting, sources, open, alerts, sampleMillis, late::isArriving),
+                                alerting,
+                                sources,
+                                open,
+                                alerts,
+                                sampleMillis,
+                                input -> late.isArriving(group, input)),
                         samplesRead(result));
             }
         };

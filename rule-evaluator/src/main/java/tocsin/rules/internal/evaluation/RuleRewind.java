@@ -146,7 +146,8 @@ final class RuleRewind {
 
     private OverdueInputs overdue(RuleSpec.Alerting spec, Map<Labels, Long> alerts, long at)
             throws EvaluationException {
-        return OverdueInputs.find(spec, sources, alerts, List.of(), at, late::isArriving);
+        return OverdueInputs.find(
+                spec, sources, alerts, List.of(), at, input -> late.isArriving(group, input));
     }
 
     /// Makes the rule continue from the rewind, and adds what its receivers have missed. A rule

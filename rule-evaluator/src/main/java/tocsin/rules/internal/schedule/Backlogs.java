@@ -51,6 +51,8 @@ final class Backlogs {
     /// Where the backlogs may have begun that are older than this process.
     private volatile long inherited = Long.MAX_VALUE;
 
+    private volatile long previousEnded = Long.MIN_VALUE;
+
     private final AtomicLong oldestBehind = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
 
@@ -59,9 +61,6 @@ final class Backlogs {
     private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
 
     private final AtomicLong dueFrom = new AtomicLong(Long.MAX_VALUE);
-
-    /// Late samples that arrived before this time have been reported, unless they are no backlog's.
-    private volatile long sweptAt = Long.MIN_VALUE;
 
     /// When a fault of a member explains the late samples that arrive, so that they are no jitter.
     private volatile Range disturbed = new Range(Long.MIN_VALUE, Long.MIN_VALUE);
@@ -95,8 +94,6 @@ final class Backlogs {
 
         /// When the first of those arrived.
         private long unreportedSince;
-
-        private volatile long lastLate = Long.MIN_VALUE;
 
         /// Whether a sample was too old for jitter.
         private boolean wasOld;
@@ -206,7 +203,6 @@ final class Backlogs {
             var range = new Range(isAlwaysOld() ? lateFrom : timestamp, timestamp);
             unreportedSince = unreported == null ? now : unreportedSince;
             unreported = unreported == null ? range : unreported.with(range);
-            lastLate = now;
             if (!wasOld && now - timestamp > timing.currentAge().toMillis()) {
                 wasOld = true;
                 oldestBehind.accumulateAndGet(lateFrom, Math::min);
@@ -224,8 +220,9 @@ final class Backlogs {
         }
 
         /// The samples before a run were punctual, unless they arrived before this process started.
+        /// Its sender may have been punctual while the previous process ran.
         long firstUnseenAt(long time) {
-            if (!isAlwaysOld()) {
+            if (!isAlwaysOld() || time < previousEnded) {
                 return Long.MAX_VALUE;
             }
             long unseen = time - age.get() + 1;
@@ -266,8 +263,14 @@ final class Backlogs {
         this.onFound = onFound;
     }
 
+    /// Notes the last time for which the previous process has followed the samples.
+    void continueFrom(Instant followedThrough) {
+        previousEnded = followedThrough.toEpochMilli();
+        inherit(followedThrough);
+    }
+
     /// Notes a time from which a sender may have been behind when this process started.
-    void continueFrom(Instant behindSince) {
+    void inherit(Instant behindSince) {
         inherited = Math.min(inherited, behindSince.toEpochMilli());
     }
 
@@ -316,13 +319,18 @@ final class Backlogs {
         }
     }
 
-    /// Whether late samples of a series have just arrived that no rewind has been asked to cover.
-    /// Its timestamps may then show no gap, although the fold or a recording rule has not seen
-    /// them.
-    boolean isArriving(Labels series, long now) {
+    /// Whether a series has old or recent late samples that no rewind has been asked to cover. Its
+    /// timestamps may then show no gap, although the fold or a recording rule has not seen them.
+    ///
+    /// @param offset the `query_offset` of the reader, for which younger samples are not late
+    boolean isArriving(Labels series, long offset, long now) {
         Run run = runs.get(series);
+        long recent = now - timing.currentAge().toMillis();
         return run != null
-                && run.lastLate >= Math.max(sweptAt, now - timing.currentAge().toMillis());
+                && run.locked(() ->
+                        run.unreported != null
+                                && run.lastArrival - run.newest >= offset
+                                && (run.wasOld || run.lastArrival >= recent));
     }
 
     /// The names of the metrics that may have series whose timestamps are always old.
@@ -343,7 +351,6 @@ final class Backlogs {
     void sweep(long now) {
         long since = dueSince.getAndSet(Long.MAX_VALUE);
         if (since < Long.MAX_VALUE) {
-            sweptAt = now;
             long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
             long slack = timing.currentAge().toMillis();
             Predicate<Run> withThem =

@@ -270,8 +270,9 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
-    public boolean isArriving(Labels series) {
-        return arrivals.backlogs().isArriving(series, loop.now().toEpochMilli());
+    public boolean isArriving(RuleGroup group, Labels series) {
+        return arrivals.backlogs()
+                .isArriving(series, group.queryOffset().toMillis(), loop.now().toEpochMilli());
     }
 
     @Override
@@ -417,7 +418,7 @@ final class Rewinder implements LateSamples {
     /// A new process would see only the rest of a backlog that is still arriving.
     private void publish(boolean mayAdvance) {
         pending(key -> key.endsWith(BEHIND), timing.budget())
-                .ifPresent(arrivals.backlogs()::continueFrom);
+                .ifPresent(arrivals.backlogs()::inherit);
         OldestMarks marks = unfinished().with(recentlyRewound);
         Instant arriving = arrivals.backlogs().oldestArriving();
         publish(context.self(), marks.alerting(), mayAdvance);

@@ -34,7 +34,7 @@ public interface LateSamples {
     }
 
     /// Whether a backlog of a series may be arriving. Any thread may call it.
-    default boolean isArriving(Labels series) {
+    default boolean isArriving(RuleGroup group, Labels series) {
         return false;
     }
 

@@ -98,7 +98,7 @@ class BacklogsTest {
     @CsvSource({"500, 500", "700, 600"})
     void aBacklogThatIsOlderThanTheProcessBeginsWhereAMemberSawIt(int seen, int expected) {
         var restarted = startedAt(690);
-        restarted.continueFrom(Instant.ofEpochSecond(seen));
+        restarted.inherit(Instant.ofEpochSecond(seen));
 
         for (long at = 600; at <= 720; at += 15) {
             restarted.arrived(SERIES, 1_000 * at, true, () -> 725_000);
@@ -142,11 +142,36 @@ class BacklogsTest {
     }
 
     @Test
+    void anAgeDoesNotApplyToTheEvaluationsOfThePreviousProcess() {
+        var restarted = startedAt(690);
+        restarted.continueFrom(Instant.ofEpochSecond(650));
+
+        for (long at = 600; at <= 630; at += 15) {
+            long now = 1_000 * (at + 100);
+            restarted.arrived(SERIES, 1_000 * at, true, () -> now);
+        }
+
+        assertThat(restarted.firstUnseenAt(SERIES, 660_000)).isEqualTo(560_001);
+        assertThat(restarted.firstUnseenAt(SERIES, 640_000)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void oneLateSampleShowsThatARecordingRuleMayHaveMissedIt() {
         arrive(100, 118);
 
-        assertThat(backlogs.isArriving(SERIES, 120_000)).isTrue();
-        assertThat(backlogs.isArriving(SERIES, 150_000)).isFalse();
+        assertThat(backlogs.isArriving(SERIES, 0, 120_000)).isTrue();
+        assertThat(backlogs.isArriving(SERIES, 0, 150_000)).isFalse();
+    }
+
+    @Test
+    void oldSamplesShowThatUntilTheyAreDue() {
+        arrive(600, 700);
+        assertThat(backlogs.isArriving(SERIES, 0, 800_000)).isTrue();
+        assertThat(backlogs.isArriving(SERIES, 120_000, 800_000)).as("with an offset").isFalse();
+
+        catchUp(600, 800);
+
+        assertThat(backlogs.isArriving(SERIES, 0, 800_000)).isFalse();
     }
 
     /// Another series delivers its backlog at once.
