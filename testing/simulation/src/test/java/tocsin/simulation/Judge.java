@@ -8,6 +8,7 @@ import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.replica.Replication;
 import tocsin.rules.Oracle.Incident;
 
 import java.time.Duration;
@@ -466,11 +467,37 @@ final class Judge {
             if (first != null
                     && first.alerts().equals(second.alerts())
                     && !beganAgainInPartition(first, second)
+                    && !followsALostResolution(first)
                     && disturbances.stream()
                             .noneMatch(each -> each.excusesRepeating(first.sender(), first.at()))) {
                 report(Kind.DUPLICATE, "%s and %s", first, second);
             }
         }
+    }
+
+    /// Whether a member died as it resolved one of these alerts, so shortly before that their
+    /// clocks cannot order its log entry when it returns.
+    private boolean followsALostResolution(Received firing) {
+        List<Labels> alerts =
+                firing.alerts().stream()
+                        .filter(each -> each.end().isEmpty())
+                        .map(Entry::labels)
+                        .toList();
+        return received.stream()
+                .filter(each ->
+                        each.receiver().equals(firing.receiver())
+                                && each.at().isBefore(firing.at()))
+                .filter(each -> each.at().plus(Replication.CLOCKS_APART).isAfter(firing.at()))
+                .filter(each ->
+                        each.alerts().stream()
+                                .anyMatch(alert ->
+                                        alert.end().isPresent() && alerts.contains(alert.labels())))
+                .anyMatch(lost ->
+                        disturbances.stream()
+                                .anyMatch(each ->
+                                        each.kind() == Disturbance.Kind.DOWNTIME
+                                                && each.excusesRepeating(
+                                                        lost.sender(), lost.at())));
     }
 
     private boolean beganAgainInPartition(Received first, Received second) {

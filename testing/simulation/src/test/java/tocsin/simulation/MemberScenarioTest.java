@@ -168,6 +168,9 @@ final class MemberScenarioTest {
                     CRASHES         | 100007 | 45 | a group returns in the pause after a restart
                     CRASHES         |    310 | 45 | a member starts while evaluations are settling
                     CRASHES_AND_LAG | 297048 | 15 | an extra page is muted only at its start
+                    CRASHES_AND_SLOW_LAG | 10200471 | 15 | a restarted member hides punctual samples
+                    CRASHES_AND_SLOW_LAG | 10100503 | 15 | a repeated evaluation ends an incident
+                    CRASHES_AND_SLOW_LAG | 10200487 | 45 | an alert fires as its resolution's sender dies
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified

@@ -201,7 +201,8 @@ public final class AlertingRules {
                     .ifPresent(ended ->
                             timelines.put(
                                     rule.key(), id, timelines.get(rule.key(), id).with(ended)));
-            if (!tick.again()) {
+            // With late samples, a repeated evaluation can differ from the first.
+            if (!tick.again() || !alert.state().equals(change.before())) {
                 alert = comparison.compare(alert);
             }
             states.put(rule.key(), toStore(group, alert));

@@ -9,7 +9,6 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
-import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.AlertTimelines;
 import tocsin.rules.internal.replicated.Ledger;
 import tocsin.rules.internal.replicated.LedgerEntry;
@@ -50,14 +49,14 @@ public final class StoredAlerts {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
     }
 
-    /// The alerts that fire, are open at their receivers or are still to be sent, each with the
-    /// sample time at which it left the rule's result, or will if it is missing at `slot`.
+    /// The alerts that fire or are open at their receivers, each with the sample time at which it
+    /// left the rule's result, or will if it is missing at `slot`.
     public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
         Duration keptFor = group.keptFiringFor(rule.spec());
         var open = new HashMap<Labels, Long>();
         var alerts = new HashSet<>(ledger.open(rule.key()));
         states.of(rule.key()).values().stream()
-                .filter(alert -> RuleAlerts.isFiring(alert) || endedUnsent(rule, alert))
+                .filter(RuleAlerts::isFiring)
                 .forEach(alert -> alerts.add(alert.labels().fingerprint()));
         for (Fingerprint id : alerts) {
             states.get(rule.key(), id)
@@ -75,14 +74,6 @@ public final class StoredAlerts {
                     });
         }
         return open;
-    }
-
-    /// A repeated evaluation can find an incident in late samples, and sends nothing.
-    private boolean endedUnsent(Rule rule, RuleAlert alert) {
-        return alert.state().orElse(null) instanceof AlertState.Resolved over
-                && ledger.of(rule.key(), alert.labels().fingerprint()).stream()
-                        .noneMatch(entry ->
-                                entry.overlaps(new Span(over.firedAt(), over.resolvedAt())));
     }
 
     private Optional<Instant> heldSince(String rule, Fingerprint alert) {

@@ -155,6 +155,18 @@ class BacklogsTest {
         assertThat(restarted.firstUnseenAt(SERIES, 640_000)).isEqualTo(Long.MAX_VALUE);
     }
 
+    /// A known limit: a member that starts later takes that sender's samples for old timestamps.
+    @Test
+    void aSenderCountsAsBehindForTenMinutes() {
+        for (long at = 600; at < 1_500; at += 15) {
+            arrive(at, at + 100);
+            backlogs.forgetOld(1_000 * (at + 100));
+
+            assertThat(backlogs.oldestBehind())
+                    .isEqualTo(at < 1_200 ? Instant.ofEpochSecond(600) : Instant.MAX);
+        }
+    }
+
     @Test
     void oneLateSampleShowsThatARecordingRuleMayHaveMissedIt() {
         arrive(100, 118);
