@@ -55,11 +55,14 @@ final class DowntimeTest {
                 .containsOnly("SiteDown");
     }
 
-    /// A known limit: the target is sent first, and nothing waits for its inhibitor.
+    /// A known limit: the target is sent first, and one that is older than `group_wait` does not
+    /// wait for its inhibitor.
     @ParameterizedTest
-    @CsvSource({"0, true", "1, false"})
-    void anInhibitorInALaterRuleNeedsAGroupWait(int groupWait, boolean pages) {
-        List<String> paged = pagedAfterwards(RULES.formatted(TARGET, SOURCE), groupWait, 12);
+    @CsvSource({"true, 12", "false, 12", "true, 26", "false, 26"})
+    void anInhibitorCanComeTooLateUnlessItsRuleIsFirst(boolean pages, long seed) {
+        String rules = pages ? RULES.formatted(TARGET, SOURCE) : RULES.formatted(SOURCE, TARGET);
+
+        List<String> paged = pagedAfterwards(rules, 1, seed);
 
         assertThat(paged).contains("SiteDown");
         assertThat(paged.contains("HostDown")).isEqualTo(pages);

@@ -173,7 +173,8 @@ public final class AlertingRules {
         boolean late = tick.isPast() || tick.isLate(states.now(), resends);
         var batch = new AlertBatch(group, rule, settings.get(), late ? states.now() : tick.start());
         // A rewind will shortly judge the missed evaluations on more samples.
-        boolean quiet = tick.quiet() || (tick.isPast() && evaluation.late().awaitsRewind(rule));
+        boolean superseded = tick.isPast() && evaluation.late().awaitsRewind(rule);
+        boolean quiet = tick.quiet() || superseded;
         Comparison comparison =
                 comparison(
                         rule,
@@ -202,7 +203,7 @@ public final class AlertingRules {
                             timelines.put(
                                     rule.key(), id, timelines.get(rule.key(), id).with(ended)));
             // With late samples, a repeated evaluation can differ from the first.
-            if (!tick.again() || !alert.state().equals(change.before())) {
+            if (!tick.again() || (!superseded && !alert.state().equals(change.before()))) {
                 alert = comparison.compare(alert);
             }
             states.put(rule.key(), toStore(group, alert));
