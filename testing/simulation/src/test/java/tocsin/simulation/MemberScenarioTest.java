@@ -66,6 +66,7 @@ final class MemberScenarioTest {
                     SLOW_LAG        |10000003| a sender falls behind slowly
                     SLOW_LAG        |10000049| a series ends as its sender falls behind
                     SLOW_LAG        |10100399| a sample arrives between a recording and its alert
+                    SLOW_LAG        |20900000| a series ends as its sender catches up
                     CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution

@@ -358,7 +358,8 @@ final class Backlogs {
                             run.unreportedSince >= since - slack
                                     || (run.lateFrom >= from - 4 * slack
                                             && run.lateFrom <= from + slack
-                                            && !(run.isAlwaysOld() && run.age.isDelivered(now)));
+                                            && !(run.isAlwaysOld()
+                                                    && run.age.goesOn(now, run.interval())));
             report(withThem, withThem);
         }
     }

@@ -66,9 +66,9 @@ final class SteadyAge {
         return least != UNKNOWN && current >= least - interval / 4;
     }
 
-    /// Whether the deliveries go on.
-    boolean isDelivered(long now) {
-        return (now - deliveredAt) / 2 < pause;
+    /// Whether the deliveries go on, with about the least age.
+    boolean goesOn(long now, long interval) {
+        return (now - deliveredAt) / 2 < pause && current <= least + interval;
     }
 
     long get() {

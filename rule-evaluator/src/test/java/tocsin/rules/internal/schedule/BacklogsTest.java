@@ -123,6 +123,17 @@ class BacklogsTest {
     }
 
     @Test
+    void andOneThatHasJustEndedAfterItFellBehindFirst() {
+        for (int i = 0; i < 5; i++) {
+            arrive(590 + 15 * i, 610 + 45 * i);
+        }
+
+        catchUp(600, 800);
+
+        assertThat(due).containsExactly(new Backlogs.Range(590_000, 650_000));
+    }
+
+    @Test
     void reportedSamplesAreDueAgainIfRewindsHaveHiddenThemSince() {
         for (long at = 600; at <= 690; at += 15) {
             arrive(at, at + 100);
