@@ -62,7 +62,7 @@ final class Backlogs {
 
     private final AtomicLong dueFrom = new AtomicLong(Long.MAX_VALUE);
 
-    /// When a fault of a member explains the late samples that arrive, so that they are no jitter.
+    /// When a fault explains the late samples that arrive, so that they are no jitter.
     private volatile Range disturbed = new Range(Long.MIN_VALUE, Long.MIN_VALUE);
 
     /// The timestamps of late samples.
@@ -361,6 +361,9 @@ final class Backlogs {
                                             && !(run.isAlwaysOld()
                                                     && run.age.goesOn(now, run.interval())));
             report(withThem, withThem);
+            // The last samples of a slow sender are hardly late.
+            var rest = new Range(now, now + slack);
+            disturbed = now <= disturbed.newest() ? disturbed.with(rest) : rest;
         }
     }
 
