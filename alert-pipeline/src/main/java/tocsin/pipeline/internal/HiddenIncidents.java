@@ -101,6 +101,9 @@ final class HiddenIncidents {
     /// Call it before the alert store gets a resolution.
     void resolved(Alert ended) {
         Optional<Alert> open = storedOpen(ended);
+        if (open.isPresent() && !isLate(ended)) {
+            parts.rechecks().postpone(ended.fingerprint());
+        }
         // A hold keeps an alert from returning to the log after it was muted.
         if (isLate(ended)
                 && open.isPresent()

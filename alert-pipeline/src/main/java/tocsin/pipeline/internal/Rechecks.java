@@ -44,6 +44,9 @@ public final class Rechecks {
     /// The members whose entries have a timer.
     private final Set<String> scheduled = new HashSet<>();
 
+    /// The alerts that this member's next search leaves out.
+    private final Set<Fingerprint> postponed = new HashSet<>();
+
     private Optional<Consumer<Map<Fingerprint, Recheck>>> search = Optional.empty();
 
     public Rechecks(
@@ -80,6 +83,13 @@ public final class Rechecks {
     /// Has an alert's incidents judged that last beyond a time.
     void judge(Fingerprint alert, Instant from) {
         add(alert, new Recheck(Labels.EMPTY, List.of(), from, loop.now()));
+    }
+
+    /// Gives a notification that is under way time to be logged before its alert is judged.
+    void postpone(Fingerprint alert) {
+        if (pending.getOrDefault(peers.self(), Map.of()).containsKey(alert)) {
+            postponed.add(alert);
+        }
     }
 
     void sourcesRewound() {
@@ -130,6 +140,10 @@ public final class Rechecks {
     /// A peer has stopped if the entry that started the timer is still there.
     private void due(String member, Map.Entry<Fingerprint, Recheck> oldest) {
         var entries = new LinkedHashMap<>(pending.getOrDefault(member, Map.of()));
+        if (member.equals(peers.self())) {
+            entries.keySet().removeAll(postponed);
+            postponed.clear();
+        }
         boolean takes =
                 member.equals(peers.self())
                         || (peers.isInformed() && entries.entrySet().contains(oldest));

@@ -67,6 +67,7 @@ final class MemberScenarioTest {
                     SLOW_LAG        |10000049| a series ends as its sender falls behind
                     SLOW_LAG        |10100399| a sample arrives between a recording and its alert
                     SLOW_LAG        |20900000| a series ends as its sender catches up
+                    SLOW_LAG        |26000032| a series begins as its sender becomes current
                     CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
@@ -172,6 +173,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 10200471 | 15 | a restarted member hides punctual samples
                     CRASHES_AND_SLOW_LAG | 10100503 | 15 | a repeated evaluation ends an incident
                     CRASHES_AND_SLOW_LAG | 10200487 | 45 | an alert fires as its resolution's sender dies
+                    CRASHES_AND_SLOW_LAG | 26300048 | 45 | an alert ends just before it is judged again
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified
