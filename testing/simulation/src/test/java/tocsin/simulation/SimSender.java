@@ -56,7 +56,7 @@ final class SimSender {
     /// Falls behind, stays there, and has caught up at the end.
     ///
     /// @param rise by how many seconds the delay grows with each second of samples
-    /// @param fall by how many it shrinks. It is below 1, which would send the backlog at once
+    /// @param fall by how many it shrinks. It must be below 1; near 1, the backlog comes at once
     void fallBehind(Instant from, Instant to, Duration by, double rise, double fall) {
         Function<Instant, Duration> others = delays;
         delays =

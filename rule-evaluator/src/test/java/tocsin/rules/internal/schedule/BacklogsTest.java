@@ -123,7 +123,7 @@ class BacklogsTest {
     }
 
     @Test
-    void andOneThatHasJustEndedAfterItFellBehindFirst() {
+    void aBacklogIncludesASeriesThatFellBehindFirstAndHasJustEnded() {
         for (int i = 0; i < 5; i++) {
             arrive(590 + 15 * i, 610 + 45 * i);
         }
@@ -197,7 +197,7 @@ class BacklogsTest {
     }
 
     @Test
-    void oldSamplesShowThatUntilTheyAreDue() {
+    void oldSamplesCountAsArrivingUntilTheyAreDue() {
         arrive(600, 700);
         assertThat(backlogs.isArriving(SERIES, 0, 800_000)).isTrue();
         assertThat(backlogs.isArriving(SERIES, 120_000, 800_000)).as("with an offset").isFalse();
