@@ -22,10 +22,8 @@ import tocsin.promql.source.SeriesSource;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -34,17 +32,12 @@ public final class Engine {
     /// A response is small if it needs less than the global budget divided by this.
     private static final long SMALL = 100;
 
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
-
     private final SeriesSource source;
     private final EngineOptions options;
     private final Limits limits;
     private final EngineMetrics metrics;
     private final QuerySlots slots;
-
-    /// Serializes the retries of queries that exceeded the global budget.
-    private final QuerySlots large;
-
+    private final MemoryRetries retries;
     private final AtomicLong samples;
 
     /// The samples in responses that are being written.
@@ -69,10 +62,10 @@ public final class Engine {
         this.limits = limits;
         this.metrics = metrics;
         this.slots = new QuerySlots(limits.maxConcurrency(), limits.maxWaiting(), metrics);
-        this.large = new QuerySlots(1, limits.maxWaiting(), metrics);
         this.samples = new AtomicLong();
         this.written = new AtomicLong();
         this.responses = new PendingResponses(System::nanoTime);
+        this.retries = new MemoryRetries(limits, samples::get, responses, metrics);
         this.rewrite = UnaryOperator.identity();
         this.hidden = List.of();
         this.labelled = null;
@@ -95,7 +88,7 @@ public final class Engine {
         this.limits = whole.limits;
         this.metrics = whole.metrics;
         this.slots = whole.slots;
-        this.large = whole.large;
+        this.retries = whole.retries;
         this.samples = whole.samples;
         this.written = whole.written;
         this.responses = whole.responses;
@@ -425,7 +418,7 @@ public final class Engine {
                         }
                     };
             try {
-                Result result = retryingForMemory(query, deadline, wishes.cancellation());
+                Result result = retries.run(query, deadline, wishes.cancellation());
                 metrics.evaluated(began - asked, System.nanoTime() - began, result.stats());
                 return result;
             } finally {
@@ -433,50 +426,6 @@ public final class Engine {
             }
         } finally {
             metrics.ended();
-        }
-    }
-
-    /// Runs a query, and retries when memory becomes available. The panels of a large dashboard
-    /// then slow down instead of failing.
-    private Result retryingForMemory(
-            Supplier<Result> query, long deadlineNanos, Cancellation cancellation) {
-        Optional<Result> result = ifThereIsRoom(query);
-        if (result.isPresent()) {
-            return result.get();
-        }
-        large.take(deadlineNanos, cancellation);
-        try {
-            for (int divisor = 2; result.isEmpty(); divisor = Math.min(16, 2 * divisor)) {
-                while (othersHoldMoreThan(divisor)
-                        && System.nanoTime() - deadlineNanos < 0
-                        && !cancellation.isCancelled()
-                        && !Thread.currentThread().isInterrupted()) {
-                    responses.abortSlow();
-                    LockSupport.parkNanos(this, CHECK_INTERVAL.toNanos());
-                }
-                result = ifThereIsRoom(query);
-            }
-            return result.get();
-        } finally {
-            large.release();
-        }
-    }
-
-    /// Whether more than `1 / divisor` of the samples or the memory is taken.
-    private boolean othersHoldMoreThan(int divisor) {
-        long capacity = limits.evaluations().capacity();
-        return samples.get() > limits.maxSamplesOfAll() / divisor
-                || capacity - limits.evaluations().available() > capacity / divisor;
-    }
-
-    private static Optional<Result> ifThereIsRoom(Supplier<Result> query) {
-        try {
-            return Optional.of(query.get());
-        } catch (QueryException e) {
-            if (e.kind() != QueryException.Kind.BUSY) {
-                throw e;
-            }
-            return Optional.empty();
         }
     }
 

@@ -11,6 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.MemorySource;
 import tocsin.promql.eval.Engine.Wishes;
@@ -259,6 +261,21 @@ final class LimitsTest {
                 .hasMessageContaining("not enough memory");
         assertThat(engine.range("sum(m)", 0, 600_000, 15_000, none()).warnings()).isEmpty();
         assertThat(memory.pools()).allMatch(pool -> pool.used() == 0);
+    }
+
+    /// A rule keeps its result until the rules before it have sent theirs, and a rewind its fold.
+    @Test
+    void aQueryDoesNotWaitUntilItsTimeoutForMemoryThatNoQueryHolds() {
+        var memory = new MemoryBudget(1 << 30, Map.of(MemoryUse.QUERIES, 400_000L));
+        Engine engine = engine(memory);
+
+        try (MemoryLease laterRule = memory.pool(MemoryUse.QUERIES).lease()) {
+            laterRule.grow(350_000);
+            assertThatThrownBy(() -> engine.instant("m * m", END, none()))
+                    .hasMessageContaining("not enough memory")
+                    .hasCauseInstanceOf(MemoryLimitException.class);
+        }
+        assertThat(engine.instant("m * m", END, none()).warnings()).isEmpty();
     }
 
     @ParameterizedTest

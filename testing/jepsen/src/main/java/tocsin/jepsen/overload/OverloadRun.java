@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -90,6 +91,7 @@ record OverloadRun(
             Waiting.pause(Duration.ofMillis(500));
         }
         all.join();
+        Instant flooded = Instant.now();
         Waiting.until(
                 "a rule fires on a new sample",
                 TIMEOUT,
@@ -109,6 +111,19 @@ record OverloadRun(
                                 .allMatch(
                                         Http.get(cluster.member(0).uri("/status")).body()
                                                 ::contains));
+        Waiting.until(
+                "every rule is evaluated on the full member",
+                TIMEOUT,
+                () -> allRulesRanAfter(cluster, flooded));
+    }
+
+    private static boolean allRulesRanAfter(Cluster cluster, Instant time) {
+        return Http.get(cluster.member(0).uri("/api/v1/rules?exclude_alerts=true"))
+                .required()
+                .json()
+                .findValuesAsText("lastEvaluation")
+                .stream()
+                .allMatch(last -> Instant.parse(last).isAfter(time));
     }
 
     private static void writeCanarySample(Cluster cluster, int value) {
