@@ -352,6 +352,7 @@ final class Rewinder implements LateSamples {
             return;
         }
         noticeLateSamples();
+        learnWhoIsBehind();
         publish(/* mayAdvance= */ false);
         lanes.values()
                 .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
@@ -410,15 +411,20 @@ final class Rewinder implements LateSamples {
                         .anyMatch(entry ->
                                 entry.rule().alertsOnPushedSamples() && !entry.group().isShadow()));
         if (!queue.index().all().isEmpty()) {
+            learnWhoIsBehind();
             publish(/* mayAdvance= */ true);
         }
         recentlyRewound = OldestMarks.NONE;
     }
 
-    /// A new process would see only the rest of a backlog that is still arriving.
-    private void publish(boolean mayAdvance) {
+    /// The peers and the previous process may have seen a sender fall behind before this one began.
+    private void learnWhoIsBehind() {
         pending(key -> key.endsWith(BEHIND), timing.budget())
                 .ifPresent(arrivals.backlogs()::inherit);
+    }
+
+    /// A new process would see only the rest of a backlog that is still arriving.
+    private void publish(boolean mayAdvance) {
         OldestMarks marks = unfinished().with(recentlyRewound);
         Instant arriving = arrivals.backlogs().oldestArriving();
         publish(context.self(), marks.alerting(), mayAdvance);
