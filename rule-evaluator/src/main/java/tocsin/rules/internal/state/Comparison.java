@@ -2,7 +2,6 @@ package tocsin.rules.internal.state;
 
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
-import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.internal.group.Rule;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /// Runs the [Sender] for the alerts of one rule, updates the ledger, and collects what is due in a
@@ -30,7 +28,7 @@ final class Comparison {
     private final Rule rule;
     private final Sender.Situation situation;
     private final Duration resendDelay;
-    private final Set<Labels> overdue;
+    private final OverdueInputs inputs;
     private final AlertBatch batch;
     private final Predicate<Fingerprint> superseded;
     private final boolean inMajority;
@@ -52,7 +50,7 @@ final class Comparison {
         this.rule = rule;
         this.situation = situation;
         this.resendDelay = resendDelay;
-        this.overdue = inputs.alerts();
+        this.inputs = inputs;
         this.batch = batch;
         boolean rewound = situation.occasion() == Sender.Occasion.REWIND;
         boolean awaitsRewind = !rewound && late.awaitsRewind(rule);
@@ -110,11 +108,7 @@ final class Comparison {
         Fingerprint id = alert.labels().fingerprint();
         List<LedgerEntry> entries = ledger.of(rule.key(), id);
         Sender.Input input =
-                superseded.test(id)
-                        ? Sender.Input.SUPERSEDED
-                        : overdue.contains(alert.labels())
-                                ? Sender.Input.OVERDUE
-                                : Sender.Input.COMPLETE;
+                superseded.test(id) ? Sender.Input.SUPERSEDED : inputs.of(alert.labels());
         List<Span> ended = ended(alert, entries);
         RuleAlert after = alert;
         for (Sender.Message message :

@@ -26,9 +26,11 @@ import java.util.function.Predicate;
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
 /// them. Nothing is read while there is no such alert.
 ///
+/// @param arriving those of the alerts whose series have late samples that no rewind has covered
 /// @param summary the overdue series, if an alert depends on one
-public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
-    public static final OverdueInputs NONE = new OverdueInputs(Set.of(), Optional.empty());
+public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<LateData> summary) {
+    public static final OverdueInputs NONE =
+            new OverdueInputs(Set.of(), Set.of(), Optional.empty());
 
     /// Checks the open alerts that a result lacks. Blocks.
     ///
@@ -55,6 +57,7 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                         || sources.stream().anyMatch(RuleIndex.Source::readsAlerts);
         LongUnaryOperator judgedFrom = left -> remembers ? left : at;
         var alerts = new HashSet<Labels>();
+        var arriving = new HashSet<Labels>();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
@@ -78,6 +81,10 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
                             .toList();
             if (!waiting.isEmpty()) {
                 alerts.addAll(waiting);
+                waiting.stream()
+                        .filter(alert ->
+                                index.completeFrom(alert.without(ignored)) == Long.MAX_VALUE)
+                        .forEach(arriving::add);
                 series += overdue.size();
                 lag = overdue.stream().mapToLong(InputSeries::lag).reduce(lag, Math::max);
             }
@@ -85,7 +92,16 @@ public record OverdueInputs(Set<Labels> alerts, Optional<LateData> summary) {
         return series == 0
                 ? NONE
                 : new OverdueInputs(
-                        alerts, Optional.of(new LateData(series, Duration.ofMillis(lag), true)));
+                        alerts,
+                        arriving,
+                        Optional.of(new LateData(series, Duration.ofMillis(lag), true)));
+    }
+
+    Sender.Input of(Labels alert) {
+        if (arriving.contains(alert)) {
+            return Sender.Input.ARRIVING;
+        }
+        return alerts.contains(alert) ? Sender.Input.OVERDUE : Sender.Input.COMPLETE;
     }
 
     /// The series of one selector.

@@ -54,6 +54,8 @@ final class Sender {
     enum Input {
         COMPLETE,
         OVERDUE,
+        /// Overdue, because a sender is still behind. A rewind has had to guess when they were due.
+        ARRIVING,
         /// A rewind is about to replace the fold, or the other side of a partition just has. The
         /// rewind will send what has ended.
         SUPERSEDED
@@ -212,7 +214,7 @@ final class Sender {
     /// Whether an incident may have ended for lack of samples. It can only be open if it began
     /// after all that have been resolved.
     private boolean mayGoOn(Span incident) {
-        return input == Input.OVERDUE
+        return (input == Input.OVERDUE || input == Input.ARRIVING)
                 && afterClosed(incident.start()).equals(incident.start())
                 && hold(incident.end(), Optional.empty()).isPresent();
     }
@@ -256,11 +258,10 @@ final class Sender {
     }
 
     private void end(LedgerEntry entry) {
+        List<Span> seen = fold.ended().stream().filter(entry::overlaps).toList();
         // An extra page continues an incident that would have been held until then.
         List<Span> own =
-                fold.ended().stream()
-                        .filter(foldStart(entry).isPresent() ? entry::overlaps : this::mayGoOn)
-                        .toList();
+                seen.isEmpty() ? fold.ended().stream().filter(this::mayGoOn).toList() : seen;
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
         if (before.isEmpty() && situation.missed() && isLate(situation.now(), situation.at())) {
@@ -297,11 +298,16 @@ final class Sender {
     private Optional<Held> hold(Instant end, Optional<Held> before) {
         Duration tolerance = situation.tolerance();
         Instant until = later(end, toleranceFrom(end, before).orElse(end)).plus(tolerance);
+        // An earlier end shortens a hold only if no further rewind is expected to replace it.
+        boolean provisional = input == Input.ARRIVING || input == Input.SUPERSEDED;
+        Held held =
+                before.filter(known -> provisional && known.until().isAfter(until))
+                        .orElse(new Held(end, until));
         Instant limit =
                 situation.awaitsPeers() || input == Input.SUPERSEDED
-                        ? later(until, end.plus(RuleTiming.DEFAULT.isolationHold()))
-                        : until;
-        return Optional.of(new Held(end, until))
+                        ? later(held.until(), end.plus(RuleTiming.DEFAULT.isolationHold()))
+                        : held.until();
+        return Optional.of(held)
                 .filter(_ -> situation.at().isBefore(limit) && tolerance.isPositive());
     }
 

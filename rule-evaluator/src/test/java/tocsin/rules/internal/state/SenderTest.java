@@ -42,6 +42,10 @@ class SenderTest {
                     pending | 10-50 | held   | COMPLETE   | OPEN 10 Held
                     none    | 10-50 | held   | COMPLETE   | RESOLVED 10 Closed
                     none    | 10-80 | held   | COMPLETE   | MISSED 10 Closed
+                    none    | 10-30 | held   | OVERDUE    | RESOLVED 10 Closed
+                    none    | 10-30 | held   | ARRIVING   | OPEN 10 Held
+                    none    | 10-40 | open   | ARRIVING   | RESOLVED 10 Closed
+                    none    | 60-80 |        | ARRIVING   | FOUND_LATE 60 Held
                     none    | 15-80 | closed | COMPLETE   | RESOLVED 10 Closed
                     none    | 60-80 |        | OVERDUE    | FOUND_LATE 60 Held
                     firing  | 60-80 |        | OVERDUE    | FOUND_LATE 60 Open
@@ -91,6 +95,17 @@ class SenderTest {
         assertThat(Sender.decide(fold, List.of(), Sender.Input.COMPLETE, at100(occasion)))
                 .extracting(SenderTest::describe)
                 .containsExactly(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OVERDUE, 105", "ARRIVING, 110", "SUPERSEDED, 110"})
+    void anEarlierEndShortensAHoldUnlessARewindIsToFollow(Sender.Input input, long until) {
+        var fold = new Sender.Fold(Optional.empty(), List.of(new Span(at(10), at(45))));
+        var held = LedgerEntry.of(at(10), new LedgerEntry.Held(at(50), at(110)), at(50));
+
+        assertThat(Sender.decide(fold, List.of(held), input, at100(Sender.Occasion.EVALUATION)))
+                .extracting(message -> ((LedgerEntry.Held) message.entry().status()).until())
+                .containsExactly(at(until));
     }
 
     @Test
