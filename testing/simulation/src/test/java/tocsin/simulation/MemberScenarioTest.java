@@ -139,6 +139,7 @@ final class MemberScenarioTest {
                     LOST_DISK       |   9406 | a sender reaches a new member before its peers do
                     STARVATION      |      7 | a short stall splits a scrape
                     STARVATION      |     21 | a starved member misses corrections
+                    STARVATION      |44500007| a rival repeats the evaluation of a returning owner
                     STARVATION      |   2009 | a member is paused before it logs a delivery
                     STARVATION      |  11010 | a starved member delays one sample of a scrape
                     STARVATION      | 320206 | an extra page is withdrawn before an evaluation

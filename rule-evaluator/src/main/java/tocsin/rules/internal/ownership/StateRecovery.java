@@ -92,6 +92,11 @@ public final class StateRecovery {
                 .isPresent();
     }
 
+    /// Whether this member ran the last evaluation, as far as it knows.
+    public boolean ranLastEvaluation() {
+        return lastEvaluator(stateKey()).filter(context.self()::equals).isPresent();
+    }
+
     /// Whether the last evaluation time was passed by a member that was cut off.
     public boolean wasSkipped() {
         return lastTick(stateKey())

@@ -253,7 +253,10 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         boolean lacksResults = recovery.wasSkipped() || (!handedOver && recovery.followsFault());
         // A changed group goes to whichever member loads it first, while its owner keeps sending.
         Instant followedThrough = knowsSeries && !lacksResults ? restoredTo : Instant.MIN;
-        Instant storedThrough = handedOver ? recovery.lastEvaluation() : followedThrough;
+        Instant ofPrevious = handedOver ? recovery.lastEvaluation() : followedThrough;
+        // Results that arrive for this member's own evaluation are a rival's, and need a rewind.
+        Instant storedThrough =
+                knowsSeries && recovery.ranLastEvaluation() ? Instant.MIN : ofPrevious;
         group.rules().stream()
                 .filter(group::needsOwner)
                 .forEach(rule -> rule.state().storedThrough(storedThrough));
