@@ -385,9 +385,10 @@ final class Backlogs {
         return instant(oldestArriving.get());
     }
 
-    /// Likewise for the series that have recently begun to be old, and may yet show a backlog.
+    /// Likewise, but with the series that have recently begun to be old, and may yet show a
+    /// backlog.
     Instant oldestBehind() {
-        return instant(oldestBehind.get());
+        return instant(Math.min(oldestBehind.get(), oldestArriving.get()));
     }
 
     private Instant instant(long oldest) {
