@@ -177,6 +177,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 10100503 | 15 | a repeated evaluation ends an incident
                     CRASHES_AND_SLOW_LAG | 10200487 | 45 | an alert fires as its resolution's sender dies
                     CRASHES_AND_SLOW_LAG | 26300048 | 45 | an alert ends just before it is judged again
+                    CRASHES_AND_SLOW_LAG | 48200055 | 45 | a series ends in the downtime of its next owner
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified

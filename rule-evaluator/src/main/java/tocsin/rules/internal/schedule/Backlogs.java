@@ -8,6 +8,7 @@ import tocsin.rules.internal.time.RuleTiming;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -348,23 +349,28 @@ final class Backlogs {
     /// Reports the late series that arrived with the backlogs which have become due. They are too
     /// short to be backlogs themselves, or have ended inside them. If a sender falls behind slowly,
     /// the first late samples of its series arrive far apart, but have similar timestamps.
-    void sweep(long now) {
+    ///
+    /// @return where one of them began, if that was before this process. It then cannot tell which
+    ///   series have ended in it
+    Optional<Instant> sweep(long now) {
         long since = dueSince.getAndSet(Long.MAX_VALUE);
-        if (since < Long.MAX_VALUE) {
-            long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
-            long slack = timing.currentAge().toMillis();
-            Predicate<Run> withThem =
-                    run ->
-                            run.unreportedSince >= since - slack
-                                    || (run.lateFrom >= from - 4 * slack
-                                            && run.lateFrom <= from + slack
-                                            && !(run.isAlwaysOld()
-                                                    && run.age.goesOn(now, run.interval())));
-            report(withThem, withThem);
-            // The last samples of a slow sender are hardly late.
-            var rest = new Range(now, now + slack);
-            disturbed = now <= disturbed.newest() ? disturbed.with(rest) : rest;
+        if (since == Long.MAX_VALUE) {
+            return Optional.empty();
         }
+        long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
+        long slack = timing.currentAge().toMillis();
+        Predicate<Run> withThem =
+                run ->
+                        run.unreportedSince >= since - slack
+                                || (run.lateFrom >= from - 4 * slack
+                                        && run.lateFrom <= from + slack
+                                        && !(run.isAlwaysOld()
+                                                && run.age.goesOn(now, run.interval())));
+        report(withThem, withThem);
+        // The last samples of a slow sender are hardly late.
+        var rest = new Range(now, now + slack);
+        disturbed = now <= disturbed.newest() ? disturbed.with(rest) : rest;
+        return from < started ? Optional.of(instant(from)) : Optional.empty();
     }
 
     /// Reports the series that are late between two times as soon as they are current again,

@@ -361,7 +361,7 @@ final class Rewinder implements LateSamples {
             context.rivals().drainLostStarts(queue::mark);
         }
         if (lanes.isEmpty() || !due.isEmpty()) {
-            arrivals.backlogs().sweep(loop.now().toEpochMilli());
+            arrivals.backlogs().sweep(loop.now().toEpochMilli()).ifPresent(this::markAll);
             noticeLateSamples();
             due.forEach(Lane::start);
         }

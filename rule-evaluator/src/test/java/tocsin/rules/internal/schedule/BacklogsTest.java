@@ -176,6 +176,29 @@ class BacklogsTest {
         assertThat(restarted.firstUnseenAt(SERIES, 640_000)).isEqualTo(Long.MAX_VALUE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"590, ", "690, 500"})
+    void aBacklogFromBeforeTheStartConcernsAllSeries(long started, Long concernsAllFrom) {
+        var member = startedAt(started);
+        member.inherit(Instant.ofEpochSecond(500));
+        for (long at = 600; at <= 795; at += 15) {
+            member.arrived(SERIES, 1_000 * at, true, () -> 800_000);
+        }
+
+        assertThat(member.sweep(800_000).map(Instant::getEpochSecond).orElse(null))
+                .isEqualTo(concernsAllFrom);
+    }
+
+    @Test
+    void aSenderThatIsCatchingUpIsStillBehind() {
+        for (long at = 600; at <= 690; at += 15) {
+            arrive(at, 800);
+        }
+        backlogs.forgetOld(800_000);
+
+        assertThat(backlogs.oldestBehind()).isEqualTo(Instant.ofEpochSecond(600));
+    }
+
     /// A known limit: a member that starts later takes that sender's samples for old timestamps.
     @Test
     void aSenderCountsAsBehindForTenMinutes() {
