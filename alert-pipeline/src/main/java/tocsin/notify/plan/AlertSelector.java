@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -81,11 +82,18 @@ final class AlertSelector {
     private Alert refresh(Alert flushed) {
         Fingerprint id = flushed.fingerprint();
         Alert latest = input.latest().apply(id);
-        if (latest == null || latest.isResolved(now) == flushed.isResolved(now)) {
+        if (latest == null || (latest.isResolved(now) && flushed.isResolved(now))) {
             return flushed;
         }
         if (latest.isResolved(now)) {
             return !latest.isExpired(now) || isResolutionLogged(latest) ? latest : flushed;
+        }
+        if (!flushed.isResolved(now)) {
+            // An occurrence whose resolution has been sent must not fire again.
+            boolean replaced =
+                    latest.startsAt().isAfter(flushed.startsAt())
+                            && resolutionLoggedAt(flushed).isPresent();
+            return replaced ? asFiring(latest) : flushed;
         }
         boolean continues = notified.contains(id) || latest.startsAt().equals(flushed.startsAt());
         return continues ? asFiring(latest) : flushed;
@@ -163,13 +171,17 @@ final class AlertSelector {
 
     /// Whether the log has the resolution of this occurrence, rather than of an earlier one.
     private boolean isResolutionLogged(Alert alert) {
+        return resolutionLoggedAt(alert)
+                .filter(at -> at.plus(Replication.CLOCKS_APART).isAfter(alert.endsAt()))
+                .isPresent();
+    }
+
+    /// When the last notification resolved the alert, if that was after this occurrence began.
+    private Optional<Instant> resolutionLoggedAt(Alert alert) {
         return input.last()
                 .filter(last -> last.resolved().contains(alert.fingerprint()))
                 .map(LogEntry::at)
-                .filter(at ->
-                        at.isAfter(alert.startsAt())
-                                && at.plus(Replication.CLOCKS_APART).isAfter(alert.endsAt()))
-                .isPresent();
+                .filter(alert.startsAt()::isBefore);
     }
 
     /// A notification that consists of left-over alerts must not suggest that nothing else fires.

@@ -149,6 +149,15 @@ final class PlannerTest {
     }
 
     @Test
+    void anAlertThatFiresAgainAfterItsResolutionWasSentHasItsNewStart() {
+        flush(firing("A", 100));
+        logged(at(800), ids("B"), ids("A"));
+        update(firing("A", 900));
+
+        assertThat(plan().selection().alerts()).map(Alert::startsAt).containsExactly(at(900));
+    }
+
+    @Test
     void anAlertThatExpiredAtTheFlushAndWasRefreshedIsSentAsFiring() {
         flush(alert("A", 100, 800, 500));
         update(firing("A", 100));

@@ -178,6 +178,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 10200487 | 45 | an alert fires as its resolution's sender dies
                     CRASHES_AND_SLOW_LAG | 26300048 | 45 | an alert ends just before it is judged again
                     CRASHES_AND_SLOW_LAG | 48200055 | 45 | a series ends in the downtime of its next owner
+                    CRASHES_AND_SLOW_LAG | 53050008 | 15 | an alert ends and returns while its flush waits
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified
