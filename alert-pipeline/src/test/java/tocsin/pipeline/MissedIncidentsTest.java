@@ -184,6 +184,47 @@ final class MissedIncidentsTest {
         assertThat(count(a, "coalesced")).isPositive().isEqualTo(120 - count(a, "notified"));
     }
 
+    /// The store gives it the start of that incident, which was too short for the pager.
+    @ParameterizedTest
+    @CsvSource({"50, true", "60, true", "50, false", "60, false"})
+    void anAlertThatOverlapsAMissedIncidentPagesAndInhibits(int start, boolean fromRule) {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        advanceTo(200);
+        missed(a, ended("Site", 50, 65));
+        advanceTo(600);
+        assertThat(received).containsExactly("chat Site 50", "chat Site 50-65");
+        received.clear();
+
+        if (fromRule) {
+            send(a, firing("Site", start));
+        } else {
+            a.post(firing("Site", start));
+        }
+        send(a, firing("Host", 600));
+        world.advance(60);
+
+        assertThat(received).containsExactlyInAnyOrder("chat Site 50", "Site 50");
+    }
+
+    /// The first rewind lacks samples, and extends the notified incident into the next.
+    @Test
+    void aRouteThatHadTheBeginningOfAnIncidentHasNotGotTheRest() {
+        route = routeWithDefaultIntervals(child("chat", 1), child("pager", 30));
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 65));
+        advanceTo(320);
+        a.pipeline.rewound(List.of(ended("Disk", 50, 200)));
+        advanceTo(400);
+        received.clear();
+
+        a.pipeline.rewound(List.of(ended("Disk", 50, 100), ended("Disk", 150, 300)));
+        world.advance(60);
+
+        assertThat(received).containsExactly("chat Disk 150", "chat Disk 150-300");
+    }
+
     @Test
     void anOlderIncidentDoesNotResolveANotifiedAlert() {
         Member a = start("a");

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
+import tocsin.alerts.AlertMerge;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
@@ -314,6 +315,19 @@ public final class Backlog implements AlertStore.Listener {
             if (posted.isResolved(posted.updatedAt()) && hidden.takesPartInInhibition(posted)) {
                 hidden.resolved(posted);
             }
+            table.missed(before).ifPresent(incident -> continueIfJoined(incident, before, posted));
+        }
+    }
+
+    /// The store gives a firing alert the start of a missed incident that it overlaps. That is then
+    /// no longer missed, or the alert would be muted as the incident was, and inhibit nothing.
+    private void continueIfJoined(BacklogEntry incident, Alert stored, Alert posted) {
+        Instant now = parts.loop().now();
+        Alert joined = AlertMerge.onto(stored, posted);
+        if (!joined.isResolved(now)
+                && BacklogEntry.Key.of(joined).equals(incident.key())
+                && table.pending(stored.fingerprint()).isEmpty()) {
+            var _ = table.put(incident.with(joined).in(Phase.DONE, now));
         }
     }
 

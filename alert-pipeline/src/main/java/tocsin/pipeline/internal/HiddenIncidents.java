@@ -335,9 +335,8 @@ final class HiddenIncidents {
             if (skips.size() == routes.size()) {
                 continue;
             }
-            var muted = new HashSet<>(each.unnotified());
-            muted.retainAll(skips.keySet());
-            parts.unnotified().add(incident, muted);
+            // A route that had only its beginning lacks the rest, which may prove a new incident.
+            parts.unnotified().add(incident, skips.keySet());
             if (stored.isResolved(parts.loop().now())) {
                 queue(stored, each.time(), skips);
                 parts.rechecks().judge(stored.fingerprint(), each.time().end());
