@@ -166,6 +166,17 @@ final class SimCluster implements AutoCloseable {
         return pauses;
     }
 
+    /// Stops and starts each member in turn, within six minutes for three.
+    void roll(Instant from, RandomGenerator choice) {
+        Instant next = from;
+        for (String name : names().reversed()) {
+            Instant back = next.plusMillis(choice.nextLong(15_000, 60_000));
+            at(next, () -> stop(name));
+            at(back, () -> start(name));
+            next = back.plusMillis(choice.nextLong(10_000, 60_000));
+        }
+    }
+
     /// Stops a member's process for a while.
     void pause(String name, Duration span) {
         Objects.requireNonNull(live.get(name)).loop().pause(span);

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /// Compares what receivers got with the incidents of the plain fold. It knows only the route
 /// timers, the inhibition, the [Disturbance]s and what senders had delivered, and nothing of a
@@ -215,6 +216,40 @@ final class Judge {
                                         && page.first().labels().equals(incident.labels()))
                         .toList();
         Duration delay = delayOf(receiver);
+        checkNotified(incident, receiver, ofAlert);
+        // What a long lag has resolved must page again if it still fires afterwards.
+        longLags()
+                .map(Disturbance::over)
+                .max(Comparator.naturalOrder())
+                .filter(over -> incident.start().isBefore(over) && incident.end().isAfter(over))
+                .map(over -> new Incident(incident.labels(), over, incident.end()))
+                .ifPresent(rest -> checkNotified(rest, receiver, ofAlert));
+        List<Page> own =
+                ofAlert.stream()
+                        .filter(page ->
+                                page.asStated().overlaps(incident)
+                                        && !endedWithoutEvidence(page, incident)
+                                        && !endedInALongLag(page, incident))
+                        .toList();
+        for (Page page : own) {
+            if (page.last().end().isPresent()
+                    && page.closed().plus(MAX_SKEW).isBefore(incident.end())
+                    && !outlastedTolerance(page)) {
+                report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
+            }
+        }
+        if (own.stream()
+                                .filter(page -> !isOnlyClosedBy(page, incident))
+                                .filter(page -> !isForALaterIncident(page, incident))
+                                .count()
+                        > 1
+                && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
+            report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
+        }
+    }
+
+    private void checkNotified(Incident incident, String receiver, List<Page> ofAlert) {
+        Duration delay = delayOf(receiver);
         notifiableFrom(incident, delay)
                 .ifPresent(from -> {
                     Instant deadline = deadline(from, delay);
@@ -232,27 +267,23 @@ final class Judge {
                                 ofAlert);
                     }
                 });
-        List<Page> own =
-                ofAlert.stream()
-                        .filter(page ->
-                                page.asStated().overlaps(incident)
-                                        && !endedWithoutEvidence(page, incident))
-                        .toList();
-        for (Page page : own) {
-            if (page.last().end().isPresent()
-                    && page.closed().plus(MAX_SKEW).isBefore(incident.end())
-                    && !outlastedTolerance(page)) {
-                report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
-            }
-        }
-        if (own.stream()
-                                .filter(page -> !isOnlyClosedBy(page, incident))
-                                .filter(page -> !isForALaterIncident(page, incident))
-                                .count()
-                        > 1
-                && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
-            report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
-        }
+    }
+
+    private Stream<Disturbance> longLags() {
+        return disturbances.stream()
+                .filter(each -> each.kind() == Disturbance.Kind.LAG)
+                .filter(each -> each.from().plus(tolerance).isBefore(each.to()));
+    }
+
+    /// Whether a page was cut short while a sender lagged, after the tolerance of that lag.
+    private boolean endedInALongLag(Page page, Incident incident) {
+        Instant ended = page.asStated().end();
+        return ended.isBefore(incident.end())
+                && longLags()
+                        .anyMatch(lag ->
+                                ended.plus(slack).isAfter(lag.from())
+                                        && ended.isBefore(lag.to())
+                                        && page.closed().isAfter(lag.from().plus(tolerance)));
     }
 
     /// Whether a page has the start of an incident, but came while a later one fired. A partition

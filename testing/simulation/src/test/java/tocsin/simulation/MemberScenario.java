@@ -58,7 +58,12 @@ final class MemberScenario {
 
     /// Their small delays recur, and so count as the usual age of samples.
     private static final Set<Faults> RAISE_SETTLE =
-            Set.of(Faults.STARVATION, Faults.SLOW_LAG, Faults.CRASHES_AND_SLOW_LAG);
+            Set.of(
+                    Faults.STARVATION,
+                    Faults.SLOW_LAG,
+                    Faults.CRASHES_AND_SLOW_LAG,
+                    Faults.LONG_LAG,
+                    Faults.CRASHES_AND_LONG_LAG);
 
     static final String INHIBITING = "A00";
     static final String INHIBITED = "A10";
@@ -107,7 +112,10 @@ final class MemberScenario {
         /// Each sender twice falls behind, stays there as old timestamps do, and catches up. Either
         /// change may be slow.
         SLOW_LAG,
-        CRASHES_AND_SLOW_LAG;
+        CRASHES_AND_SLOW_LAG,
+        /// Each sender is once stalled or behind for far longer than the tolerance.
+        LONG_LAG,
+        CRASHES_AND_LONG_LAG;
 
         private final Optional<Kind> untidy;
 
@@ -330,6 +338,11 @@ final class MemberScenario {
                 crashes();
                 slowLag();
             }
+            case LONG_LAG -> longLag();
+            case CRASHES_AND_LONG_LAG -> {
+                crashes();
+                longLag();
+            }
             case CRASHES -> crashes();
             case CRASHES_AND_LAG -> {
                 crashes();
@@ -386,6 +399,20 @@ final class MemberScenario {
         }
     }
 
+    private void longLag() {
+        for (SimSender sender : senders) {
+            Instant from = within(180, 400);
+            Instant to = from.plusSeconds(random.nextInt(700, 1_000));
+            if (random.nextBoolean()) {
+                sender.stall(from, to);
+            } else {
+                var by = Duration.ofMillis(random.nextLong(65_000, 500_000));
+                sender.fallBehind(from, to, by, 1_000, random.nextDouble(0.5, 0.999));
+            }
+            disturbances.add(new Disturbance(Disturbance.Kind.LAG, "a sender", from, to));
+        }
+    }
+
     private void crashes() {
         Instant next = Instants.later(within(100, 260), firstEvaluated);
         while (next.isBefore(end.minus(CALM))) {
@@ -409,13 +436,7 @@ final class MemberScenario {
     }
 
     private void roll(Instant from) {
-        Instant next = Instants.later(from, firstEvaluated);
-        for (String name : cluster.names().reversed()) {
-            Instant back = next.plusMillis(random.nextLong(15_000, 60_000));
-            at(next, () -> cluster.stop(name));
-            at(back, () -> cluster.start(name));
-            next = back.plusMillis(random.nextLong(10_000, 60_000));
-        }
+        cluster.roll(Instants.later(from, firstEvaluated), random);
     }
 
     private void stopAll() {

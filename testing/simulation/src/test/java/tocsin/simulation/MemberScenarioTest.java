@@ -68,6 +68,7 @@ final class MemberScenarioTest {
                     SLOW_LAG        |10100399| a sample arrives between a recording and its alert
                     SLOW_LAG        |20900000| a series ends as its sender catches up
                     SLOW_LAG        |26000032| a series begins as its sender becomes current
+                    LONG_LAG        |60000110| a partial rewind extends an incident into the next
                     CRASHES         | 129313 | an inhibitor fires again before a restart
                     CRASHES         | 734601 | an alert is not inhibited in the gap of its hold
                     CRASHES_AND_LAG |    138 | an extra page mutes a resolution
@@ -179,6 +180,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 26300048 | 45 | an alert ends just before it is judged again
                     CRASHES_AND_SLOW_LAG | 48200055 | 45 | a series ends in the downtime of its next owner
                     CRASHES_AND_SLOW_LAG | 53050008 | 15 | an alert ends and returns while its flush waits
+                    CRASHES_AND_LONG_LAG | 60000181 | 45 | a series is rewound before it catches up
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified

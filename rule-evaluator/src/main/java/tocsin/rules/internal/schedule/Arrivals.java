@@ -49,13 +49,15 @@ final class Arrivals implements ArrivalListener {
             Settle settle,
             RuleTiming.Rewinding timing,
             Supplier<Duration> maxSettle,
+            LagStarts lagStarts,
             Runnable onLate) {
         this.loop = loop;
         this.clock = () -> loop.now().toEpochMilli();
         this.settle = settle;
         this.onLate = onLate;
         this.backlogs =
-                new Backlogs(timing, maxSettle, this::due, this::announce, clock.getAsLong());
+                new Backlogs(
+                        timing, maxSettle, this::due, this::announce, lagStarts, clock.getAsLong());
     }
 
     Backlogs backlogs() {

@@ -38,6 +38,7 @@ final class Backlogs {
     private final Supplier<Duration> maxSettle;
     private final BiConsumer<Labels, Range> onDue;
     private final Runnable onFound;
+    private final LagStarts lagStarts;
     private final Map<Labels, Run> runs = new ConcurrentHashMap<>();
 
     /// The runs that have ended recently, with their series. A backlog that arrives out of order
@@ -49,12 +50,8 @@ final class Backlogs {
 
     private final long started;
 
-    /// Where the backlogs may have begun that are older than this process.
-    private volatile long inherited = Long.MAX_VALUE;
-
     private volatile long previousEnded = Long.MIN_VALUE;
 
-    private final AtomicLong oldestBehind = new AtomicLong(Long.MAX_VALUE);
     private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
 
     /// When the first of the backlogs began to arrive that have become due since the last sweep,
@@ -62,6 +59,8 @@ final class Backlogs {
     private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
 
     private final AtomicLong dueFrom = new AtomicLong(Long.MAX_VALUE);
+
+    private final AtomicLong dueBeforeStart = new AtomicLong(Long.MAX_VALUE);
 
     /// When a fault explains the late samples that arrive, so that they are no jitter.
     private volatile Range disturbed = new Range(Long.MIN_VALUE, Long.MIN_VALUE);
@@ -176,7 +175,7 @@ final class Backlogs {
                 oldMetrics.put(series.get(Labels.METRIC_NAME), now);
             }
             if (late) {
-                addLate(timestamp, now);
+                addLate(series, timestamp, now);
             }
             if (!backlog
                     && count > 1
@@ -187,8 +186,12 @@ final class Backlogs {
             }
             if (backlog && unreported != null && isCurrent(interval())) {
                 dueFrom.accumulateAndGet(lateFrom, Math::min);
+                dueBeforeStart(withDowntime(lateFrom));
                 dueSince.accumulateAndGet(lateSince, Math::min);
                 report(series);
+            }
+            if (lateFrom < started && hasCaughtUp()) {
+                dueBeforeStart(lagStarts.takeInherited(series));
             }
             if (now <= disturbed.newest()
                     && unreportedSince >= disturbed.oldest()
@@ -197,7 +200,7 @@ final class Backlogs {
             }
         }
 
-        private void addLate(long timestamp, long now) {
+        private void addLate(Labels series, long timestamp, long now) {
             lateFrom = Math.min(lateFrom, timestamp);
             lateSince = Math.min(lateSince, now);
             // Rewinds hide old timestamps, also those that have been reported.
@@ -206,14 +209,18 @@ final class Backlogs {
             unreported = unreported == null ? range : unreported.with(range);
             if (!wasOld && now - timestamp > timing.currentAge().toMillis()) {
                 wasOld = true;
-                oldestBehind.accumulateAndGet(lateFrom, Math::min);
-                onFound.run();
+                lagStarts.fellBehind(series, withDowntime(lateFrom));
             }
         }
 
         /// Like [#isCurrent], for a run that may be too short to show an interval.
         boolean hasCaughtUp() {
             return isCurrent(count > 1 ? interval() : timing.currentAge().toMillis());
+        }
+
+        /// Whether it has old samples that no rewind has been asked to cover.
+        boolean isBehind() {
+            return wasOld && unreported != null;
         }
 
         boolean isAlwaysOld() {
@@ -240,7 +247,7 @@ final class Backlogs {
 
         void report(Labels series) {
             if (unreported != null) {
-                long from = wasOld ? withInherited(unreported.oldest()) : unreported.oldest();
+                long from = wasOld ? withDowntime(unreported.oldest()) : unreported.oldest();
                 onDue.accept(series, new Range(from, unreported.newest()));
                 unreported = null;
                 // The ages were those of a backlog, and its rewind must see the samples in time.
@@ -250,33 +257,32 @@ final class Backlogs {
     }
 
     /// @param onDue receives the late samples that are due for a rewind
-    /// @param onFound called when [#oldestArriving] or [#oldestBehind] may have changed
+    /// @param onFound called when [#oldestArriving] or [#takeDueBeforeStart] may have changed
     Backlogs(
             RuleTiming.Rewinding timing,
             Supplier<Duration> maxSettle,
             BiConsumer<Labels, Range> onDue,
             Runnable onFound,
+            LagStarts lagStarts,
             long now) {
         this.started = now;
         this.timing = timing;
         this.maxSettle = maxSettle;
         this.onDue = onDue;
         this.onFound = onFound;
+        this.lagStarts = lagStarts;
     }
 
     /// Notes the last time for which the previous process has followed the samples.
     void continueFrom(Instant followedThrough) {
         previousEnded = followedThrough.toEpochMilli();
-        inherit(followedThrough);
     }
 
-    /// Notes a time from which a sender may have been behind when this process started.
-    void inherit(Instant behindSince) {
-        inherited = Math.min(inherited, behindSince.toEpochMilli());
-    }
-
-    private long withInherited(long timestamp) {
-        return timestamp < started ? Math.min(timestamp, inherited) : timestamp;
+    /// A lag that is older than this process may have begun while none followed the samples.
+    private long withDowntime(long timestamp) {
+        return timestamp < started && previousEnded != Long.MIN_VALUE
+                ? Math.min(timestamp, previousEnded)
+                : timestamp;
     }
 
     /// Whether any series has a run, so that its punctual samples matter.
@@ -301,6 +307,7 @@ final class Backlogs {
         Run before = run;
         if (before != null && before.locked(() -> before.isOverAt(timestamp, now))) {
             runs.remove(series);
+            lagStarts.caughtUp(series);
             if (ended.size() < MAX_SERIES) {
                 ended.put(before, series);
             }
@@ -349,13 +356,10 @@ final class Backlogs {
     /// Reports the late series that arrived with the backlogs which have become due. They are too
     /// short to be backlogs themselves, or have ended inside them. If a sender falls behind slowly,
     /// the first late samples of its series arrive far apart, but have similar timestamps.
-    ///
-    /// @return where one of them began, if that was before this process. It then cannot tell which
-    ///   series have ended in it
-    Optional<Instant> sweep(long now) {
+    void sweep(long now) {
         long since = dueSince.getAndSet(Long.MAX_VALUE);
         if (since == Long.MAX_VALUE) {
-            return Optional.empty();
+            return;
         }
         long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
         long slack = timing.currentAge().toMillis();
@@ -370,7 +374,20 @@ final class Backlogs {
         // The last samples of a slow sender are hardly late.
         var rest = new Range(now, now + slack);
         disturbed = now <= disturbed.newest() ? disturbed.with(rest) : rest;
-        return from < started ? Optional.of(instant(from)) : Optional.empty();
+    }
+
+    private void dueBeforeStart(long from) {
+        if (from < started) {
+            dueBeforeStart.accumulateAndGet(from, Math::min);
+            onFound.run();
+        }
+    }
+
+    /// Where a backlog began that has become due, if that was before this process. It then cannot
+    /// tell which series have ended in it.
+    Optional<Instant> takeDueBeforeStart() {
+        long from = dueBeforeStart.getAndSet(Long.MAX_VALUE);
+        return from < started ? Optional.of(Instant.ofEpochMilli(from)) : Optional.empty();
     }
 
     /// Reports the series that are late between two times as soon as they are current again,
@@ -388,37 +405,28 @@ final class Backlogs {
 
     /// The oldest timestamp of the backlogs that are not due yet, or [Instant#MAX].
     Instant oldestArriving() {
-        return instant(oldestArriving.get());
+        long oldest = oldestArriving.get();
+        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(withDowntime(oldest));
     }
 
-    /// Likewise, but with the series that have recently begun to be old, and may yet show a
-    /// backlog.
-    Instant oldestBehind() {
-        return instant(Math.min(oldestBehind.get(), oldestArriving.get()));
-    }
-
-    private Instant instant(long oldest) {
-        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(withInherited(oldest));
-    }
-
-    /// Forgets the series that have fallen silent. A backlog that takes longer to arrive than a
-    /// rewind may take no longer counts as arriving: its sender delivers old samples in batches.
+    /// Forgets the series that have fallen silent, unless a rewind can still reach their old
+    /// samples. A backlog that takes longer to arrive than a rewind may take no longer counts as
+    /// arriving: its sender delivers old samples in batches.
     void forgetOld(long now) {
         long recent = now - timing.budget().toMillis();
+        long horizon = now - timing.reach().toMillis();
         oldestArriving.set(Long.MAX_VALUE);
-        oldestBehind.set(Long.MAX_VALUE);
-        oldMetrics.values().removeIf(confirmed -> confirmed < now - timing.reach().toMillis());
+        oldMetrics.values().removeIf(confirmed -> confirmed < horizon);
         ended.keySet().removeIf(run -> run.lastArrival < now - 4 * timing.currentAge().toMillis());
         runs.values()
                 .removeIf(run ->
                         run.locked(() -> {
                             if (run.unreported != null
                                     && run.unreportedSince > recent
-                                    && (run.backlog || run.wasOld)) {
-                                (run.backlog ? oldestArriving : oldestBehind)
-                                        .accumulateAndGet(run.unreported.oldest(), Math::min);
+                                    && run.backlog) {
+                                oldestArriving.accumulateAndGet(run.unreported.oldest(), Math::min);
                             }
-                            return run.lastArrival < recent;
+                            return run.lastArrival < (run.isBehind() ? horizon : recent);
                         }));
     }
 }

@@ -18,6 +18,7 @@ import tocsin.rules.internal.replicated.AlertTimelineSchema;
 import tocsin.rules.internal.replicated.GroupAssignmentSchema;
 import tocsin.rules.internal.replicated.GroupCheckpointSchema;
 import tocsin.rules.internal.replicated.GroupPlaceSchema;
+import tocsin.rules.internal.replicated.LagStartSchema;
 import tocsin.rules.internal.replicated.LedgerSchema;
 import tocsin.rules.internal.replicated.MemberStatusSchema;
 import tocsin.rules.internal.replicated.RewindStatusSchema;
@@ -81,6 +82,7 @@ public final class EngineProvider implements RuleEngine {
                 new AlertTimelineSchema(),
                 new LedgerSchema(),
                 new RewindStatusSchema(),
+                new LagStartSchema(),
                 new RulesVersionSchema());
     }
 }

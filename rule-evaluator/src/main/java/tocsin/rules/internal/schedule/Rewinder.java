@@ -33,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -56,9 +55,6 @@ final class Rewinder implements LateSamples {
     /// A member's status names the unfinished rewinds of alerting rules, which a new owner repeats.
     /// Its status with this suffix has all that its own next process must repeat.
     private static final String OWN = "/own";
-
-    /// This one says since when senders are behind, for a member that starts before they catch up.
-    private static final String BEHIND = "/behind" + OWN;
 
     private final RuleContext context;
     private final EventLoop loop;
@@ -156,7 +152,8 @@ final class Rewinder implements LateSamples {
         this.statuses = around.replication().open(new RewindStatusSchema(), loop);
         Supplier<Duration> maxSettle = () -> context.settings().operation().maxSettle();
         this.settle = new Settle(loop, context.timing().settling(), maxSettle);
-        this.arrivals = new Arrivals(loop, settle, timing, maxSettle, this::checkSoon);
+        var lagStarts = new LagStarts(around.replication(), loop);
+        this.arrivals = new Arrivals(loop, settle, timing, maxSettle, lagStarts, this::checkSoon);
         this.queue =
                 new RewindQueue(
                         groups,
@@ -238,19 +235,18 @@ final class Rewinder implements LateSamples {
         if (handedOver && group.readsPushedSamples()) {
             resumesAt = loop.monotonicNanos();
         }
-        Optional<Instant> unfinished = pending(key -> !key.endsWith(OWN), timing.reach());
-        queue.acquired(group, unfinished.orElse(Instant.MAX), handedOver);
+        queue.acquired(group, unfinishedElsewhere(), handedOver);
     }
 
-    /// The oldest time in some of the members' statuses.
-    private Optional<Instant> pending(Predicate<String> keys, Duration maxAge) {
+    /// From where the members were rewinding alerting rules, or [Instant#MAX].
+    private Instant unfinishedElsewhere() {
         var times = new ArrayList<Instant>();
-        Instant since = loop.now().minus(maxAge);
+        Instant since = loop.now().minus(timing.reach());
         statuses.forEach((key, status) ->
                 status.pending()
-                        .filter(_ -> keys.test(key) && status.updatedAt().isAfter(since))
+                        .filter(_ -> !key.endsWith(OWN) && status.updatedAt().isAfter(since))
                         .ifPresent(times::add));
-        return times.stream().min(Comparator.naturalOrder());
+        return times.stream().min(Comparator.naturalOrder()).orElse(Instant.MAX);
     }
 
     @Override
@@ -352,7 +348,6 @@ final class Rewinder implements LateSamples {
             return;
         }
         noticeLateSamples();
-        learnWhoIsBehind();
         publish(/* mayAdvance= */ false);
         lanes.values()
                 .removeIf(lane -> !lane.marked && lane.round.isEmpty() && !lane.pause.isPending());
@@ -361,7 +356,8 @@ final class Rewinder implements LateSamples {
             context.rivals().drainLostStarts(queue::mark);
         }
         if (lanes.isEmpty() || !due.isEmpty()) {
-            arrivals.backlogs().sweep(loop.now().toEpochMilli()).ifPresent(this::markAll);
+            arrivals.backlogs().sweep(loop.now().toEpochMilli());
+            arrivals.backlogs().takeDueBeforeStart().ifPresent(this::markAll);
             noticeLateSamples();
             due.forEach(Lane::start);
         }
@@ -411,16 +407,9 @@ final class Rewinder implements LateSamples {
                         .anyMatch(entry ->
                                 entry.rule().alertsOnPushedSamples() && !entry.group().isShadow()));
         if (!queue.index().all().isEmpty()) {
-            learnWhoIsBehind();
             publish(/* mayAdvance= */ true);
         }
         recentlyRewound = OldestMarks.NONE;
-    }
-
-    /// The peers and the previous process may have seen a sender fall behind before this one began.
-    private void learnWhoIsBehind() {
-        pending(key -> key.endsWith(BEHIND), timing.budget())
-                .ifPresent(arrivals.backlogs()::inherit);
     }
 
     /// A new process would see only the rest of a backlog that is still arriving.
@@ -429,7 +418,6 @@ final class Rewinder implements LateSamples {
         Instant arriving = arrivals.backlogs().oldestArriving();
         publish(context.self(), marks.alerting(), mayAdvance);
         publish(context.self() + OWN, earlier(marks.any(), arriving), mayAdvance);
-        publish(context.self() + BEHIND, arrivals.backlogs().oldestBehind(), mayAdvance);
     }
 
     private void publish(String key, Instant pending, boolean mayAdvance) {

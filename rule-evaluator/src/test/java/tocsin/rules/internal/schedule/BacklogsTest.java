@@ -9,6 +9,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.rules.internal.time.RuleTiming;
+import tocsin.testkit.PeerNetwork;
+import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -21,14 +23,21 @@ class BacklogsTest {
     private static final int HOUR = 3_600;
 
     private final List<Backlogs.Range> due = new ArrayList<>();
+    private final SimLoop loop = new SimLoop(Instant.EPOCH);
+    private final PeerNetwork network = new PeerNetwork(loop, Duration.ZERO);
     private final Backlogs backlogs = startedAt(0);
 
     private Backlogs startedAt(long seconds) {
+        loop.advance(Duration.between(loop.now(), Instant.ofEpochSecond(seconds)));
+        network.forget();
+        var lagStarts = new LagStarts(network.start("member" + seconds), loop);
+        loop.settle();
         return new Backlogs(
                 RuleTiming.DEFAULT.rewinding(),
                 () -> Duration.ofSeconds(15),
                 (_, range) -> due.add(range),
                 () -> {},
+                lagStarts,
                 1_000 * seconds);
     }
 
@@ -97,14 +106,14 @@ class BacklogsTest {
     @ParameterizedTest
     @CsvSource({"500, 500", "700, 600"})
     void aBacklogThatIsOlderThanTheProcessBeginsWhereAMemberSawIt(int seen, int expected) {
+        arrive(seen, seen + 60);
         var restarted = startedAt(690);
-        restarted.inherit(Instant.ofEpochSecond(seen));
 
         for (long at = 600; at <= 720; at += 15) {
             restarted.arrived(SERIES, 1_000 * at, true, () -> 725_000);
         }
 
-        assertThat(due.getFirst().oldest()).isEqualTo(1_000L * expected);
+        assertThat(restarted.takeDueBeforeStart()).contains(Instant.ofEpochSecond(expected));
     }
 
     /// The samples of another series arrive long after those that have nearly the same timestamps.
@@ -179,13 +188,13 @@ class BacklogsTest {
     @ParameterizedTest
     @CsvSource({"590, ", "690, 500"})
     void aBacklogFromBeforeTheStartConcernsAllSeries(long started, Long concernsAllFrom) {
+        arrive(500, 560);
         var member = startedAt(started);
-        member.inherit(Instant.ofEpochSecond(500));
         for (long at = 600; at <= 795; at += 15) {
             member.arrived(SERIES, 1_000 * at, true, () -> 800_000);
         }
 
-        assertThat(member.sweep(800_000).map(Instant::getEpochSecond).orElse(null))
+        assertThat(member.takeDueBeforeStart().map(Instant::getEpochSecond).orElse(null))
                 .isEqualTo(concernsAllFrom);
     }
 
@@ -196,19 +205,54 @@ class BacklogsTest {
         }
         backlogs.forgetOld(800_000);
 
-        assertThat(backlogs.oldestBehind()).isEqualTo(Instant.ofEpochSecond(600));
+        assertThat(rewindOfANewMember(SERIES, 810)).isEqualTo(600);
     }
 
-    /// A known limit: a member that starts later takes that sender's samples for old timestamps.
-    @Test
-    void aSenderCountsAsBehindForTenMinutes() {
-        for (long at = 600; at < 1_500; at += 15) {
+    /// The second is a known limit: that member takes the earlier samples for old timestamps.
+    @ParameterizedTest
+    @CsvSource({"14000, 600", "16000, 15900"})
+    void aSenderCountsAsBehindForFourHours(int until, int rewoundFrom) {
+        for (long at = 600; at + 100 < until; at += 15) {
             arrive(at, at + 100);
             backlogs.forgetOld(1_000 * (at + 100));
-
-            assertThat(backlogs.oldestBehind())
-                    .isEqualTo(at < 1_200 ? Instant.ofEpochSecond(600) : Instant.MAX);
         }
+
+        assertThat(rewindOfANewMember(SERIES, until)).isEqualTo(rewoundFrom);
+    }
+
+    @Test
+    void oldTimestampsDoNotDateTheBacklogOfAnotherSeries() {
+        arrive(600, 780);
+
+        assertThat(rewindOfANewMember(Labels.of("__name__", "up"), 900)).isEqualTo(800);
+    }
+
+    @Test
+    void aLagThatIsOverDoesNotDateTheNextBacklog() {
+        for (long at = 600; at < 800; at += 15) {
+            arrive(at, Math.max(at, 700));
+        }
+
+        assertThat(rewindOfANewMember(SERIES, 1_000)).isEqualTo(900);
+    }
+
+    /// From where a member rewinds that gets the last 100 s of a series as it starts.
+    private long rewindOfANewMember(Labels series, long now) {
+        Backlogs member = startedAt(now);
+        for (long at = now - 100; at <= now; at += 15) {
+            member.arrived(series, 1_000 * at, true, () -> 1_000 * now);
+        }
+        return member.takeDueBeforeStart().orElseThrow().getEpochSecond();
+    }
+
+    @Test
+    void aBacklogIncludesASeriesThatEndedInItAnHourAgo() {
+        arrive(600, 700);
+        backlogs.forgetOld(1_000L * (700 + HOUR));
+
+        catchUp(600, 700 + HOUR);
+
+        assertThat(due).containsExactly(new Backlogs.Range(600_000, 600_000));
     }
 
     @Test

@@ -1,0 +1,20 @@
+package tocsin.rules;
+
+import tocsin.replica.Versioned;
+import tocsin.rules.internal.replicated.LagStart;
+import tocsin.rules.internal.replicated.LagStartSchema;
+import tocsin.testkit.Draw;
+
+import java.time.Instant;
+import java.util.function.Supplier;
+
+class LagStartSchemaTest extends SchemaProperties<String, LagStart> {
+    LagStartSchemaTest() {
+        super(new LagStartSchema(), draw -> new Versioned<>(start(draw), stamp(draw)));
+    }
+
+    private static LagStart start(Draw draw) {
+        Supplier<Instant> time = () -> Instant.ofEpochMilli(draw.longBetween(0, 1L << 42));
+        return new LagStart(draw.optional(time), time.get());
+    }
+}
