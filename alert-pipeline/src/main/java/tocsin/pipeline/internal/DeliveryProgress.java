@@ -42,6 +42,11 @@ record DeliveryProgress(
                 .toList();
     }
 
+    /// Whether the outbox has an alert as firing for an integration.
+    boolean isQueuedAsFiring(LogKey key, Fingerprint alert) {
+        return queued(key).filter(entry -> entry.firing().contains(alert)).isPresent();
+    }
+
     /// Whether an ended incident is open at an integration, or its last notification resolved it.
     boolean hasGot(LogKey key, Alert ended) {
         return isOpen(key, ended.fingerprint())
@@ -97,7 +102,7 @@ record DeliveryProgress(
 
     private boolean isOpen(LogKey key, Fingerprint alert) {
         return notifications.log().last(key).filter(last -> last.awaits(alert)).isPresent()
-                || queued(key).filter(entry -> entry.firing().contains(alert)).isPresent();
+                || isQueuedAsFiring(key, alert);
     }
 
     private Optional<Letter> queued(LogKey key) {

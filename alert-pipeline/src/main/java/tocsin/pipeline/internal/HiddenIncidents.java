@@ -137,12 +137,15 @@ final class HiddenIncidents {
             if (ended != null
                     && ended.isResolved(parts.loop().now())
                     && entry.at().isAfter(ended.startsAt())) {
-                routes(ended).stream()
-                        .filter(route ->
-                                parts.routing().get().keys(route, ended).anyMatch(key::equals))
-                        .forEach(route -> parts.unnotified().notified(ended, route.id()));
+                notifiedAt(ended, key::equals);
             }
         }
+    }
+
+    private void notifiedAt(Alert ended, Predicate<LogKey> integrations) {
+        routes(ended).stream()
+                .filter(route -> parts.routing().get().keys(route, ended).anyMatch(integrations))
+                .forEach(route -> parts.unnotified().notified(ended, route.id()));
     }
 
     boolean takesPartInInhibition(Alert alert) {
@@ -259,6 +262,8 @@ final class HiddenIncidents {
                                         || doubted.test(each.endingAt(now)))
                         .toList();
         ended.stream().filter(each -> each.isExpired(now)).forEach(this::expired);
+        ended.forEach(each ->
+                notifiedAt(each, key -> progress.isQueuedAsFiring(key, each.fingerprint())));
         Set<Fingerprint> reopened = reopen(ended, truth);
 
         // The store has another incident of an alert until its earlier ones are done.

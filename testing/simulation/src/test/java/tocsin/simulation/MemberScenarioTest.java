@@ -151,6 +151,7 @@ final class MemberScenarioTest {
                     CLOCK_SKEW      |     26 | a step of a clock splits a scrape
                     CLOCK_SKEW      |   9110 | a step of a clock exceeds the age of batches
                     CRASHES         | 396040 | a late end of one inhibitor has an earlier gap judged
+                    ALL_DOWN        |61000044| an ended alert is in the outbox as it is judged
                     ALL_DOWN        | 172466 | a member starts before it has its peers' new statuses
                     """)
     @Tag("long")
