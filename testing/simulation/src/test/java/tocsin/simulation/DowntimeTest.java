@@ -2,8 +2,8 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,14 +40,6 @@ final class DowntimeTest {
     private static final String SOURCE = "{alert: SiteDown, expr: site_down == 1}";
     private static final String TARGET = "{alert: HostDown, expr: host_down == 1, for: 15s}";
 
-    private final List<Judge.Received> received = new ArrayList<>();
-    private SimCluster cluster;
-
-    @AfterEach
-    void stop() {
-        cluster.close();
-    }
-
     @ParameterizedTest
     @CsvSource({"1, 5", "1, 14", "0, 1002"})
     void noInhibitedIncidentPagesAfterwards(int groupWait, long seed) {
@@ -56,24 +48,32 @@ final class DowntimeTest {
     }
 
     /// A known limit: the target is sent first, and one that is older than `group_wait` does not
-    /// wait for its inhibitor.
-    @ParameterizedTest
-    @CsvSource({"true, 12", "false, 12", "true, 26", "false, 26"})
-    void anInhibitorCanComeTooLateUnlessItsRuleIsFirst(boolean pages, long seed) {
-        String rules = pages ? RULES.formatted(TARGET, SOURCE) : RULES.formatted(SOURCE, TARGET);
+    /// wait for its inhibitor. Which seeds show that changes with the order of events.
+    @Test
+    @Tag("long")
+    void anInhibitorCanComeTooLateUnlessItsRuleIsFirst() {
+        String targetFirst = RULES.formatted(TARGET, SOURCE);
+        long pages =
+                LongStream.range(0, 200)
+                        .filter(seed -> pagedAfterwards(targetFirst, 1, seed).contains("HostDown"))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError("no seed shows the limit"));
 
-        List<String> paged = pagedAfterwards(rules, 1, seed);
-
-        assertThat(paged).contains("SiteDown");
-        assertThat(paged.contains("HostDown")).isEqualTo(pages);
+        noInhibitedIncidentPagesAfterwards(1, pages);
     }
 
     /// The names of the alerts that are notified as firing once the members have gone down.
-    private List<String> pagedAfterwards(String rules, int groupWait, long seed) {
+    private static List<String> pagedAfterwards(String rules, int groupWait, long seed) {
         var random = new SplittableRandom(seed);
-        cluster = new SimCluster(random.split(), 3);
-        cluster.setup.configuration =
-                SimSetup.configuration(ROUTES.formatted(groupWait), "{}", rules);
+        try (var cluster = new SimCluster(random.split(), 3)) {
+            cluster.setup.configuration =
+                    SimSetup.configuration(ROUTES.formatted(groupWait), "{}", rules);
+            return pagedAfterwards(cluster, random);
+        }
+    }
+
+    private static List<String> pagedAfterwards(SimCluster cluster, SplittableRandom random) {
+        var received = new ArrayList<Judge.Received>();
         cluster.setup.notifiers = Judge.Received.into(received, cluster);
         cluster.startAll();
         Instant start = cluster.time.now().plusSeconds(20);
