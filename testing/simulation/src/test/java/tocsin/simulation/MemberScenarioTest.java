@@ -86,6 +86,8 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 10100441 | a rewind goes back to before a sender fell behind
                     CRASHES_AND_SLOW_LAG | 41000037 | a rewind in the middle of a lag shortens a hold
                     CRASHES_AND_SLOW_LAG | 45000024 | a member starts while a sender is catching up
+                    CRASHES_AND_SLOW_LAG | 63000296 | a rewind hides samples from before a restart
+                    CRASHES_AND_LONG_LAG | 63000286 | the first series to fall behind ends in the lag
                     PARTITION       |      2 | an incident lies wholly in a backlog
                     PARTITION       |     77 | both sides resolve an incident
                     PARTITION       |     83 | a group moves during a rewind

@@ -384,10 +384,14 @@ final class Backlogs {
     }
 
     /// Where a backlog began that has become due, if that was before this process. It then cannot
-    /// tell which series have ended in it.
+    /// tell which series have ended in it. The margin covers those that fell behind a scrape
+    /// earlier, and the evaluations that were settling when the previous process ended.
     Optional<Instant> takeDueBeforeStart() {
         long from = dueBeforeStart.getAndSet(Long.MAX_VALUE);
-        return from < started ? Optional.of(Instant.ofEpochMilli(from)) : Optional.empty();
+        Duration margin = maxSettle.get().plus(timing.currentAge());
+        return from < started
+                ? Optional.of(Instant.ofEpochMilli(from).minus(margin))
+                : Optional.empty();
     }
 
     /// Reports the series that are late between two times as soon as they are current again,

@@ -22,6 +22,9 @@ class BacklogsTest {
     private static final Labels SERIES = Labels.of("__name__", "load");
     private static final int HOUR = 3_600;
 
+    /// A backlog from before a member's start is rewound from this much earlier.
+    private static final int MARGIN = 45;
+
     private final List<Backlogs.Range> due = new ArrayList<>();
     private final SimLoop loop = new SimLoop(Instant.EPOCH);
     private final PeerNetwork network = new PeerNetwork(loop, Duration.ZERO);
@@ -113,7 +116,8 @@ class BacklogsTest {
             restarted.arrived(SERIES, 1_000 * at, true, () -> 725_000);
         }
 
-        assertThat(restarted.takeDueBeforeStart()).contains(Instant.ofEpochSecond(expected));
+        assertThat(restarted.takeDueBeforeStart())
+                .contains(Instant.ofEpochSecond(expected - MARGIN));
     }
 
     /// The samples of another series arrive long after those that have nearly the same timestamps.
@@ -186,7 +190,7 @@ class BacklogsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"590, ", "690, 500"})
+    @CsvSource({"590, ", "690, 455"})
     void aBacklogFromBeforeTheStartConcernsAllSeries(long started, Long concernsAllFrom) {
         arrive(500, 560);
         var member = startedAt(started);
@@ -205,26 +209,26 @@ class BacklogsTest {
         }
         backlogs.forgetOld(800_000);
 
-        assertThat(rewindOfANewMember(SERIES, 810)).isEqualTo(600);
+        assertThat(startForANewMember(SERIES, 810)).isEqualTo(600);
     }
 
     /// The second is a known limit: that member takes the earlier samples for old timestamps.
     @ParameterizedTest
     @CsvSource({"14000, 600", "16000, 15900"})
-    void aSenderCountsAsBehindForFourHours(int until, int rewoundFrom) {
+    void aSenderCountsAsBehindForFourHours(int until, int began) {
         for (long at = 600; at + 100 < until; at += 15) {
             arrive(at, at + 100);
             backlogs.forgetOld(1_000 * (at + 100));
         }
 
-        assertThat(rewindOfANewMember(SERIES, until)).isEqualTo(rewoundFrom);
+        assertThat(startForANewMember(SERIES, until)).isEqualTo(began);
     }
 
     @Test
     void oldTimestampsDoNotDateTheBacklogOfAnotherSeries() {
         arrive(600, 780);
 
-        assertThat(rewindOfANewMember(Labels.of("__name__", "up"), 900)).isEqualTo(800);
+        assertThat(startForANewMember(Labels.of("__name__", "up"), 900)).isEqualTo(800);
     }
 
     @Test
@@ -233,16 +237,16 @@ class BacklogsTest {
             arrive(at, Math.max(at, 700));
         }
 
-        assertThat(rewindOfANewMember(SERIES, 1_000)).isEqualTo(900);
+        assertThat(startForANewMember(SERIES, 1_000)).isEqualTo(900);
     }
 
-    /// From where a member rewinds that gets the last 100 s of a series as it starts.
-    private long rewindOfANewMember(Labels series, long now) {
+    /// Where a backlog began for a member that gets the last 100 s of a series as it starts.
+    private long startForANewMember(Labels series, long now) {
         Backlogs member = startedAt(now);
         for (long at = now - 100; at <= now; at += 15) {
             member.arrived(series, 1_000 * at, true, () -> 1_000 * now);
         }
-        return member.takeDueBeforeStart().orElseThrow().getEpochSecond();
+        return member.takeDueBeforeStart().orElseThrow().getEpochSecond() + MARGIN;
     }
 
     @Test
