@@ -225,6 +225,29 @@ final class MissedIncidentsTest {
         assertThat(received).containsExactly("chat Disk 150", "chat Disk 150-300");
     }
 
+    /// Until the last rewind, a lag has split it in two, and the second part was too short.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNotifiedIncidentIsNotRepeatedWhenARewindJoinsItToAnother(boolean wasMissed) {
+        Member a = start("a");
+        if (wasMissed) {
+            advanceTo(200);
+            missed(a, ended("Disk", 0, 100));
+        } else {
+            send(a, firing("Disk", 0));
+            advanceTo(200);
+            send(a, ended("Disk", 0, 100));
+        }
+        advanceTo(700);
+        missed(a, ended("Disk", 400, 410));
+        advanceTo(720);
+
+        a.pipeline.rewound(List.of(ended("Disk", 0, 410)));
+        world.advance(400);
+
+        assertThat(received).containsExactly("Disk 0", "Disk 0-100");
+    }
+
     @Test
     void anOlderIncidentDoesNotResolveANotifiedAlert() {
         Member a = start("a");

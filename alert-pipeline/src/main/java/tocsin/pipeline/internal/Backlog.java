@@ -186,7 +186,7 @@ public final class Backlog implements AlertStore.Listener {
             if (!taken) {
                 passed.add(alert);
                 if (alert.isResolved(alert.updatedAt())) {
-                    hidden.resolved(alert);
+                    hidden.resolved(alert, /* fromRule= */ true);
                 }
             }
         }
@@ -313,7 +313,7 @@ public final class Backlog implements AlertStore.Listener {
             }
             // An alert of a rule can hide that of any sender.
             if (posted.isResolved(posted.updatedAt()) && hidden.takesPartInInhibition(posted)) {
-                hidden.resolved(posted);
+                hidden.resolved(posted, /* fromRule= */ false);
             }
             table.missed(before).ifPresent(incident -> continueIfJoined(incident, before, posted));
         }

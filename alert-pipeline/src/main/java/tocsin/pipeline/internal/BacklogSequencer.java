@@ -137,7 +137,7 @@ final class BacklogSequencer {
         open.forEach(skips::remove);
         boolean hasEnded = same.filter(BacklogSequencer::isResolvedBySender).isPresent();
         if (!hasEnded) {
-            parts.unnotified().add(waiting.alert(), skips.keySet());
+            parts.unnotified().keep(waiting.alert(), skips.keySet());
         }
         if (hasEnded || (!open.isEmpty() && open.size() + skips.size() == routes.size())) {
             // It was notified as it began, so only its end can be missing. The entry stays firing,

@@ -99,7 +99,7 @@ final class HiddenIncidents {
     }
 
     /// Call it before the alert store gets a resolution.
-    void resolved(Alert ended) {
+    void resolved(Alert ended, boolean fromRule) {
         Optional<Alert> open = storedOpen(ended);
         if (open.isPresent() && !isLate(ended)) {
             parts.rechecks().postpone(ended.fingerprint());
@@ -113,7 +113,8 @@ final class HiddenIncidents {
         if (open.filter(stored -> stored.startsAt().isBefore(ended.endsAt())).isEmpty()) {
             return;
         }
-        if (parts.holds().isSource(ended.labels())) {
+        // A late end may rest on part of a backlog, and a rewind may join the next incident to it.
+        if ((fromRule && isLate(ended)) || parts.holds().isSource(ended.labels())) {
             parts.unnotified().keep(ended, routesThatLack(ended));
         } else {
             parts.unnotified().add(ended, routesThatLack(ended));

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /// Records which routes did not get an incident before it ended. The notification log cannot say so
 /// later, when a rewind shows that they should have. An alert has no entry if all routes always get
-/// it, it never expires, and it inhibits nothing. Confined to the pipeline's loop.
+/// it, it never expires or ends late, and it inhibits nothing. Confined to the pipeline's loop.
 public final class UnnotifiedIncidents {
     private static final String OWNER = "unnotified incidents";
     private static final long ENTRY_BYTES = 350;

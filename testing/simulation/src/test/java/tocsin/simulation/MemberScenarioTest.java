@@ -88,6 +88,7 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 45000024 | a member starts while a sender is catching up
                     CRASHES_AND_SLOW_LAG | 63000296 | a rewind hides samples from before a restart
                     CRASHES_AND_LONG_LAG | 63000286 | the first series to fall behind ends in the lag
+                    CRASHES_AND_LONG_LAG | 72000456 | a rewind joins a notified part to a muted one
                     PARTITION       |      2 | an incident lies wholly in a backlog
                     PARTITION       |     77 | both sides resolve an incident
                     PARTITION       |     83 | a group moves during a rewind
