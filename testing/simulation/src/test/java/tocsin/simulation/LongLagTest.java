@@ -1,6 +1,7 @@
 package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,16 @@ final class LongLagTest {
         cluster.time.advance(STEP.multipliedBy(STEPS));
 
         IntStream.range(0, PODS).forEach(this::assertPagedOnce);
+    }
+
+    /// A fault, which RELIABILITY.md lists.
+    @Test
+    @Tag("long")
+    void aDowntimeInALagCanDateAnIncidentOneEvaluationLate() {
+        assertThatThrownBy(() ->
+                        eachIncidentPagesOnceWithItsOwnStart(
+                                Lag.STEADY, Restart.ALL_DOWN, 76000363))
+                .hasMessageContainingAll("00:17:36.864Z", "to be between", "00:17:20Z");
     }
 
     /// The downtime gives a punctual sender a backlog, which says nothing about the other's past.

@@ -203,6 +203,18 @@ final class MemberScenarioTest {
         seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
     }
 
+    /// These are faults, which RELIABILITY.md lists. A fixed one becomes a regression seed.
+    @ParameterizedTest(name = "{0} {1}: {3}")
+    @CsvSource({
+        "SLOW_LAG, 76000334, LATE_RESOLUTION, an extra page of an inhibited alert stays open",
+        "CRASHES_AND_SLOW_LAG, 76000211, WRONG_RECORD, an extra pending sample stays in ALERTS"
+    })
+    @Tag("long")
+    void knownFaultsRemainAtALongSettleTime(Faults faults, long seed, Judge.Kind kind) {
+        assertThat(MemberScenario.runAtCap(seed, faults, Duration.ofSeconds(45)).kinds())
+                .containsExactly(kind);
+    }
+
     private static LongStream seeds() {
         long first = Long.getLong("tocsin.seed", 0);
         return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 20));
