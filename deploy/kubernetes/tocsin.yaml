@@ -9,7 +9,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   podSelector:
@@ -35,7 +35,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   maxUnavailable: 1
@@ -54,7 +54,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 stringData:
   alertmanager.yml: |
@@ -76,7 +76,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 data: {}
 
@@ -90,7 +90,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/component: members
 spec:
@@ -113,7 +113,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   selector:
@@ -131,7 +131,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: tocsin
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   serviceName: tocsin
@@ -148,7 +148,7 @@ spec:
         app.kubernetes.io/instance: tocsin
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: tocsin
-        app.kubernetes.io/version: 0.4.0
+        app.kubernetes.io/version: 0.5.0
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -179,7 +179,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       containers:
         - name: tocsin
-          image: "tocsin:0.4.0"
+          image: "tocsin:0.5.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
