@@ -11,7 +11,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The contents of alertmanager.yml, stored in a Secret. Until you set `route`, alerts are grouped by alertname.
+# The contents of alertmanager.yml, stored in a Secret. This route groups by alertname; give your own a `group_by`.
 alertmanager:
   route:
     receiver: default

@@ -5,11 +5,15 @@ metadata:
   name: {{ .Release.Name }}-config
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
+  {{- $grouping := include "tocsin.grouping" . }}
+  {{- if eq $grouping "installed" }}
+  annotations:
+    tocsin/kept-grouping: "true"
+  {{- end }}
 stringData:
   alertmanager.yml: |
-    {{- /* Helm would merge a group_by in values.yaml into the user's root route. */}}
     {{- $alertmanager := deepCopy (.Values.alertmanager | default dict) }}
-    {{- if deepEqual ($alertmanager).route (dict "receiver" "default") }}{{ $_ := set $alertmanager.route "group_by" (list "alertname") }}{{ end }}
+    {{- if eq $grouping "default" "installed" }}{{ $_ := set $alertmanager.route "group_by" (list "alertname") }}{{ end }}
     {{- toYaml $alertmanager | nindent 4 }}
   tocsin.yml: |
     {{- include "tocsin.ownConfig" . | nindent 4 }}

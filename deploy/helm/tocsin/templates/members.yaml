@@ -7,6 +7,7 @@
 {{- $probePort := ternary "probes" "http" $secured }}
 {{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
 {{- /* Also here, because `helm template` does not print the notes. */}}
+{{- include "tocsin.groupingWarning" . }}
 {{- include "tocsin.unknownValues" . }}
 apiVersion: apps/v1
 kind: StatefulSet
