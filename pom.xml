@@ -48,16 +48,21 @@
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
     <dropwizard.version>5.0.2</dropwizard.version>
-    <dropwizard.views.version>5.0.1</dropwizard.views.version>
-    <jetty.version>12.1.14</jetty.version>
-    <jackson.version>2.22.4</jackson.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <!-- These replace the versions that Dropwizard names. It needs Jersey 3.1 and Hibernate Validator 8. -->
+    <jersey.version>3.1.12</jersey.version>
+    <hibernate.validator.version>8.0.6.Final</hibernate.validator.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <!-- Dropwizard's request log needs Logback 1.5, but JettyFactory turns it off. -->
+    <logback.version>1.6.10</logback.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jackson.version>2.23.1</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
     <zeebe.atomix.version>8.8.9</zeebe.atomix.version>
     <!-- Atomix's dependency, at the version that it was built with. -->
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
-    <ical4j.version>4.4.0</ical4j.version>
+    <ical4j.version>4.5.0</ical4j.version>
     <commonmark.version>0.33.0</commonmark.version>
     <java.diff.utils.version>4.18</java.diff.utils.version>
     <autolink.version>0.12.0</autolink.version>
@@ -65,27 +70,31 @@
     <angus.mail.version>2.0.5</angus.mail.version>
     <aws.version>2.59.7</aws.version>
     <jakarta.mail.version>2.1.5</jakarta.mail.version>
-    <re2j.version>1.8</re2j.version>
-    <opentelemetry.version>1.66.0</opentelemetry.version>
-    <kafka.version>4.2.0</kafka.version>
-    <roaring.version>1.6.29</roaring.version>
-    <aircompressor.version>3.14</aircompressor.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <re2j.version>1.9</re2j.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <kafka.version>4.4.0</kafka.version>
+    <!-- Kafka's native codecs, whose fixes come sooner than its own releases. -->
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
+    <zstd.version>1.5.7-29</zstd.version>
+    <roaring.version>1.8.0</roaring.version>
+    <aircompressor.version>3.17</aircompressor.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <prometheus.metrics.version>1.10.0</prometheus.metrics.version>
     <picocli.version>4.7.7</picocli.version>
-    <nimbus.oidc.version>11.39</nimbus.oidc.version>
+    <nimbus.oidc.version>11.39.1</nimbus.oidc.version>
     <json.schema.version>1.5.9</json.schema.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <caffeine.version>3.3.1</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <helm-java.version>0.0.17</helm-java.version>
+    <helm-java.version>0.0.21</helm-java.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
-    <greenmail.version>2.1.13</greenmail.version>
+    <greenmail.version>2.1.19</greenmail.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -109,6 +118,8 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.glassfish.jersey</groupId><artifactId>jersey-bom</artifactId><version>${jersey.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${slf4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.dropwizard</groupId><artifactId>dropwizard-bom</artifactId><version>${dropwizard.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.dropwizard</groupId><artifactId>dropwizard-dependencies</artifactId><version>${dropwizard.version}</version><type>pom</type><scope>import</scope></dependency>
 
@@ -142,9 +153,15 @@
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId><version>${opentelemetry.version}</version></dependency>
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp-common</artifactId><version>${opentelemetry.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.engine.version}</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
+      <dependency><groupId>org.hibernate.validator</groupId><artifactId>hibernate-validator</artifactId><version>${hibernate.validator.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.metrics.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.metrics.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>${prometheus.metrics.version}</version></dependency>

@@ -7,14 +7,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.config.EventOutput;
 import tocsin.http.Tls;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,5 +81,18 @@ class EventOutputsTest {
                 .containsEntry("security.protocol", "SSL");
         assertThat(producer.history().getFirst().key()).asString(UTF_8).isEqualTo("host");
         assertThat(producer.history().getFirst().value()).asHexString().isEqualTo("0A016210AC02");
+    }
+
+    /// The root POM gives Kafka newer codecs than it was built with.
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
+    void kafkaCompressesWithTheShippedCodecs(String codec) {
+        byte[] event = "alert ".repeat(1_000).getBytes(UTF_8);
+
+        var batch =
+                MemoryRecords.withRecords(Compression.of(codec).build(), new SimpleRecord(event));
+
+        assertThat(batch.sizeInBytes()).isLessThan(event.length / 2);
+        assertThat(batch.records().iterator().next().value()).isEqualTo(ByteBuffer.wrap(event));
     }
 }
