@@ -1,22 +1,11 @@
 package tocsin.server.release;
 
-import com.sun.net.httpserver.HttpServer;
-
-import tocsin.ports.FreePort;
-import tocsin.storage.codec.ProtoOut;
-
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /// Drives a release from 0.3.0 on until it has stored configuration, teams' files and a shadow
 /// report, and kills it in the middle of a backlog. Run by `tools/make-data-fixture`;
@@ -96,26 +85,13 @@ final class BacklogFixtureGenerator {
             "groups: [{name: moving, interval: 2s, rules: [{record: moved, expr: vector(%d)}]}]\n";
     private static final String GROUPS = "/mimir/prometheus/config/v1/rules/hosts";
 
-    private final CountDownLatch stuck = new CountDownLatch(1);
-    private final Path work;
+    private final FixtureMock mock;
     private final FixtureProcess member;
     private final FixtureProcess prometheus;
-    private Instant origin;
 
-    private BacklogFixtureGenerator(String launcher, Path work) {
-        this.work = work;
-        this.member =
-                new FixtureProcess(
-                        work,
-                        launcher,
-                        "--config.file=alertmanager.yml",
-                        "--tocsin.config=tocsin.yml",
-                        "--rules=rules.yml",
-                        "--rules=moving.yml",
-                        "--storage.path=data",
-                        "--web.enable-config-api",
-                        "--cluster.listen-address=127.0.0.1:" + FreePort.find(),
-                        "--cluster.peer-name=fixture");
+    private BacklogFixtureGenerator(String launcher, Path work, FixtureMock mock) {
+        this.mock = mock;
+        this.member = FixtureProcess.member(launcher, work);
         this.prometheus =
                 new FixtureProcess(
                         work,
@@ -125,47 +101,34 @@ final class BacklogFixtureGenerator {
     }
 
     public static void main(String[] arguments) throws Exception {
-        var generator = new BacklogFixtureGenerator(arguments[0], Path.of(arguments[1]));
-        var mock = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        mock.createContext(
-                "/pager",
-                exchange -> {
-                    try (exchange) {
-                        exchange.getRequestBody().readAllBytes();
-                        exchange.sendResponseHeaders(200, -1);
-                    }
-                });
-        mock.createContext("/stuck", _ -> generator.stuck.countDown());
-        mock.start();
-        try {
-            generator.generate("http://127.0.0.1:" + mock.getAddress().getPort());
-        } finally {
-            ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
-            mock.stop(0);
+        try (var mock = new FixtureMock()) {
+            mock.respond("/pager", 200, "");
+            new BacklogFixtureGenerator(arguments[0], Path.of(arguments[1]), mock).generate();
         }
     }
 
-    private void generate(String mockUrl) throws Exception {
-        write("prometheus.yml", "rule_files: [moved.yml]\n");
-        write("moved.yml", MOVING.formatted(1));
+    private void generate() throws Exception {
+        prometheus.write("prometheus.yml", "rule_files: [moved.yml]\n");
+        prometheus.write("moved.yml", MOVING.formatted(1));
         prometheus.start();
-        write("alertmanager.yml", ALERTMANAGER.replace("MOCK", mockUrl));
-        write("tocsin.yml", TOCSIN.replace("PROMETHEUS", prometheus.url()));
-        write("rules.yml", RULES);
-        write("moving.yml", MOVING.formatted(2));
-        write("shop/rules.yml", TEAM_RULES);
-        write("shop/routes.yml", TEAM_ROUTES);
-        member.start();
+        member.write("alertmanager.yml", ALERTMANAGER.replace("MOCK", mock.url()));
+        member.write("tocsin.yml", TOCSIN.replace("PROMETHEUS", prometheus.url()));
+        member.write("rules.yml", RULES);
+        member.write("moving.yml", MOVING.formatted(2));
+        member.write("shop/rules.yml", TEAM_RULES);
+        member.write("shop/routes.yml", TEAM_ROUTES);
+        member.start("--rules=rules.yml", "--rules=moving.yml", "--web.enable-config-api");
 
         storeConfiguration();
-        write("shop/rules.yml", INVALID);
-        write("shop/routes.yml", INVALID);
+        member.write("shop/rules.yml", INVALID);
+        member.write("shop/routes.yml", INVALID);
         member.post("/-/reload", "");
         member.awaitText("/api/tocsin/v1/shadow/rules", "\"result\":\"different\"");
         // The first backup loads classes, which would make the second one too slow.
-        member.download("/api/tocsin/v1/backup?samples=true", work.resolve("backup.zip"));
+        member.backUp();
 
-        interruptBacklog();
+        Instant origin = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        interruptBacklog(new FixtureSenders(member, origin, LOADS));
         member.archive(origin);
     }
 
@@ -193,54 +156,28 @@ final class BacklogFixtureGenerator {
                 .formatted(receiver);
     }
 
-    private void interruptBacklog() throws Exception {
-        origin = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    private void interruptBacklog(FixtureSenders senders) throws Exception {
         int second = 0;
         for (; second < RECOVERY; second++) {
-            sendAt(second, "pending_load", "notified_load");
+            senders.sendAt(second, "pending_load", "notified_load");
             if (second < STALL) {
-                sendAt(second, "held_load", "missed_load", "rewound_load");
+                senders.sendAt(second, "held_load", "missed_load", "rewound_load");
             }
         }
-        send("missed_load", STALL, RECOVERY);
-        for (; stuck.getCount() > 0; second++) {
+        senders.send("missed_load", STALL, RECOVERY);
+        for (; !mock.wasRequested("/stuck"); second++) {
             if (second > 2 * RECOVERY) {
                 throw new IllegalStateException("the missed incident was not sent");
             }
-            sendAt(second, "pending_load", "notified_load", "missed_load");
+            senders.sendAt(second, "pending_load", "notified_load", "missed_load");
         }
         // The rewind waits for as long as late samples keep coming.
-        send("rewound_load", STALL, 40);
+        senders.send("rewound_load", STALL, 40);
         for (int late = 40; late < 45; late++) {
             Thread.sleep(Duration.ofMillis(200));
-            send("rewound_load", late, late + 1);
+            senders.send("rewound_load", late, late + 1);
         }
-        member.download("/api/tocsin/v1/backup?samples=true", work.resolve("backup.zip"));
+        member.backUp();
         member.kill();
-    }
-
-    private void sendAt(int second, String... metrics) throws Exception {
-        Thread.sleep(Duration.between(Instant.now(), origin.plusSeconds(second)));
-        for (String metric : metrics) {
-            send(metric, second, second + 1);
-        }
-    }
-
-    private void send(String metric, int from, int until) throws Exception {
-        var series =
-                new ProtoOut(64).message(1, new ProtoOut(64).text(1, "__name__").text(2, metric));
-        IntStream.range(from, until)
-                .forEach(second ->
-                        series.message(
-                                2,
-                                new ProtoOut(32)
-                                        .f64(1, LOADS.get(metric).test(second) ? 1 : 0)
-                                        .varint(2, origin.plusSeconds(second).toEpochMilli())));
-        member.remoteWrite(series);
-    }
-
-    private void write(String name, String text) throws Exception {
-        Files.createDirectories(work.resolve(name).getParent());
-        Files.writeString(work.resolve(name), text, StandardCharsets.UTF_8);
     }
 }

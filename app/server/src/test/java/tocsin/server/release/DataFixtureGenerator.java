@@ -1,13 +1,8 @@
 package tocsin.server.release;
 
-import com.sun.net.httpserver.HttpServer;
-
 import tocsin.ports.FreePort;
 import tocsin.storage.codec.ProtoOut;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,36 +107,14 @@ final class DataFixtureGenerator {
     }
 
     public static void main(String[] arguments) throws Exception {
-        var mock = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        mock.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        exchange.getRequestBody().readAllBytes();
-                        int status =
-                                Integer.parseInt(exchange.getRequestURI().getPath().substring(1));
-                        if (status == 429) {
-                            exchange.getResponseHeaders().set("Retry-After", "600");
-                        }
-                        exchange.sendResponseHeaders(status, -1);
-                    }
-                });
-        // The shadowed Alertmanager, which has no silences and no alerts.
-        mock.createContext(
-                "/api/v2/",
-                exchange -> {
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, 2);
-                        exchange.getResponseBody().write("[]".getBytes(StandardCharsets.UTF_8));
-                    }
-                });
-        mock.start();
-        try {
-            new DataFixtureGenerator(arguments[0], Path.of(arguments[1]))
-                    .generate("http://127.0.0.1:" + mock.getAddress().getPort());
-        } finally {
-            ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
-            mock.stop(0);
+        try (var mock = new FixtureMock()) {
+            for (int status : List.of(200, 429, 503)) {
+                mock.respond("/" + status, status, "");
+            }
+            // The shadowed Alertmanager, which has no silences and no alerts.
+            mock.respond("/api/v2/silences", 200, "[]");
+            mock.respond("/api/v2/alerts", 200, "[]");
+            new DataFixtureGenerator(arguments[0], Path.of(arguments[1])).generate(mock.url());
         }
     }
 
@@ -194,7 +167,7 @@ final class DataFixtureGenerator {
                         "--storage.path=data",
                         "--cluster.listen-address=");
         alertmanager.start();
-        silence(alertmanager, "Old.*", "carol", "from Alertmanager");
+        alertmanager.silence("Old.*", origin, "carol", "from Alertmanager");
         alertmanager.post(
                 "/api/v2/alerts",
                 """
@@ -291,13 +264,13 @@ final class DataFixtureGenerator {
                 "FromPeer",
                 origin.atOffset(ZoneOffset.ofHours(2))
                         .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME));
-        awaitDelivery(peer, "FromPeer");
+        peer.awaitDelivery("FromPeer");
         peer.remoteWrite(series("fixture_copied").message(2, sample(0, 3)));
     }
 
     /// The earlier sample arrives in a copy of the peer's head, and the later one in its stream.
     private void replicateFromPeer() throws Exception {
-        awaitDelivery(member, "FromPeer");
+        member.awaitDelivery("FromPeer");
         member.awaitText(NOTEBOOK, "conflicting version");
         member.awaitText("/api/v1/query?query=fixture_copied&time=" + origin, "\"3\"");
         for (FixtureProcess each : List.of(member, peer)) {
@@ -342,28 +315,17 @@ final class DataFixtureGenerator {
     }
 
     private void writeAlerts() throws Exception {
-        silence(member, "Mute.*", "ann", "maintenance");
+        member.silence("Mute.*", origin, "ann", "maintenance");
         for (String name : List.of("DiskFull", "Muted", "Throttled")) {
             alert(member, name, origin.toString());
         }
-        awaitDelivery(member, "DiskFull");
-        awaitDelivery(member, "RuleFiring");
+        member.awaitDelivery("DiskFull");
+        member.awaitDelivery("RuleFiring");
         member.post(
                 "/api/tocsin/v1/acks",
                 """
                 {"matchers": ["alertname=DiskFull"], "createdBy": "bob", "comment": "on it"}
                 """);
-    }
-
-    private void silence(FixtureProcess server, String pattern, String author, String comment)
-            throws Exception {
-        server.post(
-                "/api/v2/silences",
-                """
-                {"matchers": [{"name": "alertname", "value": "%s", "isRegex": true}],
-                 "startsAt": "%s", "endsAt": "%s", "createdBy": "%s", "comment": "%s"}
-                """
-                        .formatted(pattern, origin, end, author, comment));
     }
 
     private void alert(FixtureProcess server, String name, String startsAt) throws Exception {
@@ -374,10 +336,6 @@ final class DataFixtureGenerator {
                   "annotations": {"summary": "posted"}, "startsAt": "%s", "endsAt": "%s"}]
                 """
                         .formatted(name, startsAt, end));
-    }
-
-    private static void awaitDelivery(FixtureProcess server, String name) throws Exception {
-        server.awaitText("/api/tocsin/v1/history?filter=alertname%3D" + name, "\"delivered\"");
     }
 
     private long millis(int second) {

@@ -12,9 +12,12 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -31,6 +34,29 @@ final class FixtureProcess {
     FixtureProcess(Path directory, String... command) {
         this.directory = directory;
         this.command = List.of(command);
+    }
+
+    /// The member whose data becomes the fixture.
+    static FixtureProcess member(String launcher, Path directory) {
+        return member(launcher, directory, "fixture", "data", "127.0.0.1:" + FreePort.find());
+    }
+
+    static FixtureProcess member(
+            String launcher, Path directory, String name, String data, String clusterAddress) {
+        return new FixtureProcess(
+                directory,
+                launcher,
+                "--config.file=alertmanager.yml",
+                "--tocsin.config=tocsin.yml",
+                "--storage.path=" + data,
+                "--cluster.listen-address=" + clusterAddress,
+                "--cluster.peer-name=" + name);
+    }
+
+    /// Writes a file into the server's working directory.
+    void write(String name, String text) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
     }
 
     /// Starts the server with additional flags, and waits until it is ready.
@@ -64,6 +90,7 @@ final class FixtureProcess {
     private Process launch(List<String> line) throws IOException {
         var builder = new ProcessBuilder(line).directory(directory.toFile()).inheritIO();
         builder.environment().put("TOCSIN_NO_BUILD", "1");
+        builder.environment().put("TOCSIN_NO_AOT", "1");
         return builder.start();
     }
 
@@ -98,35 +125,82 @@ final class FixtureProcess {
         }
     }
 
-    /// Saves the response to a POST.
-    void download(String path, Path file) throws Exception {
+    /// Writes `backup.zip`, with samples.
+    void backUp() throws Exception {
         var response =
                 client.send(
-                        request(path).POST(HttpRequest.BodyPublishers.noBody()).build(),
+                        request("/api/tocsin/v1/backup?samples=true")
+                                .POST(HttpRequest.BodyPublishers.noBody())
+                                .build(),
                         HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {
             throw new IOException(response.toString());
         }
-        Files.write(file, response.body());
+        Files.write(directory.resolve("backup.zip"), response.body());
     }
 
     /// Posts a document to the configuration API.
     void upload(String path, String tenant, String yaml) throws Exception {
+        upload("POST", path, tenant, yaml);
+    }
+
+    void upload(String method, String path, String tenant, String yaml) throws Exception {
         send(
                 request(path)
                         .header("X-Scope-OrgID", tenant)
-                        .POST(HttpRequest.BodyPublishers.ofString(yaml)));
+                        .method(method, HttpRequest.BodyPublishers.ofString(yaml)));
     }
 
     String get(String path) throws Exception {
         return send(request(path));
     }
 
-    void post(String path, String json) throws Exception {
-        send(
+    String post(String path, String json) throws Exception {
+        return send(
                 request(path)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    /// Posts an alert that fires for a day.
+    void alert(String... labels) throws Exception {
+        alert(Instant.now().plus(Duration.ofDays(1)), labels);
+    }
+
+    void alert(Instant end, String... labels) throws Exception {
+        var pairs = new StringJoiner(", ");
+        for (int i = 0; i < labels.length; i += 2) {
+            pairs.add("\"%s\": \"%s\"".formatted(labels[i], labels[i + 1]));
+        }
+        post(
+                "/api/v2/alerts",
+                "[{\"labels\": {%s}, \"startsAt\": \"%s\", \"endsAt\": \"%s\"}]"
+                        .formatted(pairs, Collections.min(List.of(Instant.now(), end)), end));
+    }
+
+    /// Silences an alert for a day.
+    void silence(String name) throws Exception {
+        silence(name, Instant.now(), "ann", "maintenance");
+    }
+
+    void silence(String pattern, Instant start, String author, String comment) throws Exception {
+        post(
+                "/api/v2/silences",
+                """
+                {"matchers": [{"name": "alertname", "value": "%s", "isRegex": true}],
+                 "startsAt": "%s", "endsAt": "%s", "createdBy": "%s", "comment": "%s"}
+                """
+                        .formatted(
+                                pattern, start, start.plus(Duration.ofDays(1)), author, comment));
+    }
+
+    void awaitDelivery(String alert) throws Exception {
+        awaitText(history(alert), "\"delivered\"");
+    }
+
+    /// The path of an alert's events.
+    static String history(String alert) {
+        return "/api/tocsin/v1/history?filter=alertname%3D" + alert;
     }
 
     /// Submits a form of the console.
