@@ -2,6 +2,8 @@ package tocsin.server.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tocsin.mesh.Mesh;
+import tocsin.replica.MapSchema;
 import tocsin.server.cli.Cli;
 
 import java.io.IOException;
@@ -9,8 +11,11 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -21,25 +26,48 @@ import java.util.zip.ZipInputStream;
 /// @param stopped when the release was killed, just after the backup
 /// @param directory where the release ran; empty for those before 0.3.0
 record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
+    /// The seconds between two evaluations.
+    static final int INTERVAL = 2;
+
     /// What the releases left with [DataFixtureGenerator]. Never change or remove one.
     enum Source {
         DIRECTORY_0_1_0,
         DIRECTORY_0_2_0,
         BACKUP_0_2_0,
         DIRECTORY_0_3_0,
-        BACKUP_0_3_0
+        BACKUP_0_3_0,
+        DIRECTORY_0_4_0,
+        BACKUP_0_4_0
     }
 
     /// What they left with [BacklogFixtureGenerator].
     enum BacklogSource {
         DIRECTORY_0_3_0,
-        BACKUP_0_3_0
+        BACKUP_0_3_0,
+        DIRECTORY_0_4_0,
+        BACKUP_0_4_0
+    }
+
+    /// The two forms in which each recording is kept.
+    enum Form {
+        DIRECTORY,
+        BACKUP
+    }
+
+    /// @param recording its name in `tools/make-data-fixture`, such as `0.4.0-lag`
+    static DataFixture extract(String recording, Form form, Path into) throws IOException {
+        return switch (form) {
+            case DIRECTORY -> unzip("data-" + recording + ".zip", into);
+            case BACKUP -> restore(recording, into);
+        };
     }
 
     static DataFixture extract(BacklogSource source, Path into) throws IOException {
         return switch (source) {
             case DIRECTORY_0_3_0 -> unzip("data-0.3.0-backlog.zip", into);
             case BACKUP_0_3_0 -> restore("0.3.0-backlog", into);
+            case DIRECTORY_0_4_0 -> unzip("data-0.4.0-backlog.zip", into);
+            case BACKUP_0_4_0 -> restore("0.4.0-backlog", into);
         };
     }
 
@@ -50,7 +78,35 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_2_0 -> restore("0.2.0", into);
             case DIRECTORY_0_3_0 -> unzip("data-0.3.0.zip", into);
             case BACKUP_0_3_0 -> restore("0.3.0", into);
+            case DIRECTORY_0_4_0 -> unzip("data-0.4.0.zip", into);
+            case BACKUP_0_4_0 -> restore("0.4.0", into);
         };
+    }
+
+    /// Whole seconds from the origin.
+    int second(Instant time) {
+        return (int) Duration.between(origin, time).toSeconds();
+    }
+
+    /// The same, rounded down to the interval of the generators' rule groups.
+    int evaluation(Instant time) {
+        return second(time) / INTERVAL * INTERVAL;
+    }
+
+    String span(Instant start, Instant end) {
+        return evaluation(start) + " to " + evaluation(end);
+    }
+
+    /// The entries of a map that had not expired when the release stopped.
+    <K, V> Map<K, V> entries(MapSchema<K, V> schema) throws IOException {
+        var entries = new HashMap<K, V>();
+        assertThat(Mesh.read(data.resolve("state").resolve(schema.name()), schema, entries::put))
+                .as("corrupt bytes in %s", schema.name())
+                .isZero();
+        entries.entrySet()
+                .removeIf(
+                        each -> schema.expiresAt(each.getKey(), each.getValue()).isBefore(stopped));
+        return entries;
     }
 
     private static DataFixture unzip(String name, Path into) throws IOException {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
+@Tag("long")
 final class IncompatiblePeerTest {
     private static final String METRIC = "tocsin_mesh_wire_refused_total{reason=\"version\"} ";
     private static final String VERSION_2_GREETING = "000000050100000002";

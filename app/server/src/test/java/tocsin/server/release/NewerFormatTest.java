@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Changes one file of a released data directory as a later version would, and starts a member.
+@Tag("long")
 final class NewerFormatTest {
     private static final byte NEWER = 99;
     private static final String SILENCES = "state/silences/0000000001.log";

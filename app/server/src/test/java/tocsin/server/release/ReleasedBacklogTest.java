@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static tocsin.server.release.BacklogFixtureGenerator.LOADS;
 import static tocsin.server.release.BacklogFixtureGenerator.STALL;
+import static tocsin.server.release.DataFixture.INTERVAL;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -17,14 +19,13 @@ import tocsin.alerts.AlertSchema;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 import tocsin.replica.FieldReader;
+import tocsin.rules.internal.replicated.LedgerEntry;
+import tocsin.rules.internal.replicated.LedgerSchema;
 import tocsin.server.release.DataFixture.BacklogSource;
-import tocsin.testkit.SimLoop;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,11 @@ import java.util.Map;
 /// Times are seconds from the fixture's origin. Those that an evaluation set are rounded down to
 /// the group's interval. The first tests decode the released bytes themselves, so they show what
 /// the fixture has even when this version keeps other state.
+@Tag("long")
 @ParameterizedClass
 @EnumSource(BacklogSource.class)
 final class ReleasedBacklogTest {
     private static final Duration DOWNTIME = Duration.ofSeconds(10);
-    private static final int INTERVAL = 2;
     private static final int TOLERANCE = 300;
 
     /// The first evaluation at which the window of `Held` has no sample.
@@ -47,30 +48,63 @@ final class ReleasedBacklogTest {
 
     @Parameter private BacklogSource source;
     private DataFixture fixture;
-    private SimLoop loop;
 
     @BeforeEach
     void extract(@TempDir Path folder) throws IOException {
         fixture = DataFixture.extract(source, folder);
-        loop = new SimLoop(fixture.stopped().plus(DOWNTIME).truncatedTo(ChronoUnit.SECONDS));
     }
 
     @Test
     void theFixtureHasAHeldAlertAndANotifiedIncident() throws IOException {
+        switch (source) {
+            case DIRECTORY_0_3_0, BACKUP_0_3_0 -> assertTimelines();
+            case DIRECTORY_0_4_0, BACKUP_0_4_0 -> assertLedger();
+        }
+    }
+
+    /// Since 0.4.0, holds and notified incidents are in the ledger.
+    private void assertLedger() throws IOException {
+        assertThat(ledgerEntry("Held").status())
+                .isInstanceOfSatisfying(
+                        LedgerEntry.Held.class,
+                        held ->
+                                assertThat(fixture.second(held.end()))
+                                        .isBetween(HELD_END, HELD_END + INTERVAL - 1));
+        LedgerEntry notified = ledgerEntry("Notified");
+        assertThat(notified.status())
+                .isInstanceOfSatisfying(
+                        LedgerEntry.Closed.class,
+                        closed ->
+                                assertThat(fixture.span(notified.start(), closed.end()))
+                                        .isEqualTo("20 to 30"));
+    }
+
+    private LedgerEntry ledgerEntry(String alert) throws IOException {
+        List<LedgerEntry> entries =
+                fixture.entries(new LedgerSchema()).entrySet().stream()
+                        .filter(each ->
+                                each.getKey().alert().alert().toString().equals(fingerprint(alert)))
+                        .map(Map.Entry::getValue)
+                        .toList();
+        assertThat(entries).as("ledger entries of %s", alert).hasSize(1);
+        return entries.getFirst();
+    }
+
+    private void assertTimelines() throws IOException {
         Map<String, byte[]> timelines = StoredMap.bytes(fixture.data(), "rule-timelines");
 
         FieldReader held = timeline(timelines, "Held");
         assertThat(held.flag()).as("has a hold").isTrue();
-        assertThat(second(held.instant())).isBetween(HELD_END, HELD_END + INTERVAL - 1);
+        assertThat(fixture.second(held.instant())).isBetween(HELD_END, HELD_END + INTERVAL - 1);
 
         FieldReader notified = timeline(timelines, "Notified");
         assertThat(notified.flag()).as("has a hold").isFalse();
         assertThat(notified.number()).as("episodes").isOne();
-        assertThat(evaluation(notified.instant())).isEqualTo(20);
+        assertThat(fixture.evaluation(notified.instant())).isEqualTo(20);
         assertThat(notified.flag()).as("has fired").isTrue();
-        assertThat(span(notified.instant(), notified.instant())).isEqualTo("20 to 30");
+        assertThat(fixture.span(notified.instant(), notified.instant())).isEqualTo("20 to 30");
         assertThat(notified.number()).as("notified incidents").isOne();
-        assertThat(span(notified.instant(), notified.instant())).isEqualTo("20 to 30");
+        assertThat(fixture.span(notified.instant(), notified.instant())).isEqualTo("20 to 30");
     }
 
     @Test
@@ -78,7 +112,7 @@ final class ReleasedBacklogTest {
         var status =
                 new FieldReader(StoredMap.bytes(fixture.data(), "rule-rewinds").get("fixture"), 1);
         assertThat(status.flag()).as("has a pending rewind").isTrue();
-        assertThat(second(status.instant())).isBetween(0, STALL);
+        assertThat(fixture.second(status.instant())).isBetween(0, STALL);
         assertThat(StoredMap.bytes(fixture.data(), "rule-versions")).containsKey("rules.yml;late");
         assertThat(StoredMap.bytes(fixture.data(), "rule-timelines").keySet())
                 .noneMatch(key -> key.startsWith(fingerprint("Rewound")));
@@ -93,7 +127,7 @@ final class ReleasedBacklogTest {
             incidents.add(
                     alert.name()
                             + " "
-                            + span(alert.startsAt(), alert.endsAt())
+                            + fixture.span(alert.startsAt(), alert.endsAt())
                             + " "
                             + fields.text());
         }
@@ -104,10 +138,10 @@ final class ReleasedBacklogTest {
     @Test
     void everyIncidentIsNotifiedOnceWithItsTimesWhenTheSendersRecover() throws Exception {
         try (ResumedMember member = resume("fixture")) {
-            run(member, List.copyOf(LOADS.keySet()), 200);
+            member.run(LOADS, 200);
 
             assertAlertsContinue(member);
-            assertThat(pages(member, "Rewound"))
+            assertThat(member.pages("Rewound"))
                     .containsExactly("firing from 20", "resolved 20 to 36");
             assertThat(ReleasedDataTest.samples(member.store(), "rewound_copy", fixture.origin()))
                     .as("the corrected recording rule")
@@ -121,42 +155,42 @@ final class ReleasedBacklogTest {
     @Test
     void aMemberWithAnotherNameTakesTheAlertsOver() throws Exception {
         try (ResumedMember member = resume("restored")) {
-            run(member, List.copyOf(LOADS.keySet()), 200);
+            member.run(LOADS, 200);
             assertAlertsContinue(member);
         }
     }
 
     private void assertAlertsContinue(ResumedMember member) {
-        assertThat(pages(member, "Missed"))
+        assertThat(member.pages("Missed"))
                 .containsExactly(
                         "firing from 16",
                         "resolved 16 to 24",
                         "firing from 32",
                         "resolved 32 to 40");
-        assertThat(pages(member, "Notified")).isEmpty();
-        assertThat(pages(member, "Held")).isEmpty();
+        assertThat(member.pages("Notified")).isEmpty();
+        assertThat(member.pages("Held")).isEmpty();
         // It became pending with its first sample, and has `for: 3m`.
-        assertThat(pages(member, "Pending")).containsExactly("firing from 180");
+        assertThat(member.pages("Pending")).containsExactly("firing from 180");
     }
 
     /// No further late sample arrives, so only the stored rewind can find the incident.
     @Test
     void theRewindRunsAndTheHoldEndsWhenTheSendersStayAway() throws Exception {
         try (ResumedMember member = resume("fixture")) {
-            run(member, List.of(), HELD_END + TOLERANCE - INTERVAL);
-            assertThat(pages(member, "Rewound"))
+            member.run(Map.of(), HELD_END + TOLERANCE - INTERVAL);
+            assertThat(member.pages("Rewound"))
                     .containsExactly("firing from 20", "resolved 20 to 36");
-            assertThat(pages(member, "Held")).isEmpty();
+            assertThat(member.pages("Held")).isEmpty();
 
             // Downtime may start the tolerance again.
-            run(member, List.of(), second(fixture.stopped().plus(DOWNTIME)) + TOLERANCE + 30);
+            member.run(Map.of(), fixture.second(fixture.stopped().plus(DOWNTIME)) + TOLERANCE + 30);
             assertThat(member.notifications())
                     .flatExtracting(Notification::alerts)
                     .filteredOn(alert -> alert.name().equals("Held"))
                     .singleElement()
                     .satisfies(alert -> {
-                        assertThat(evaluation(alert.startsAt())).isZero();
-                        assertThat(second(alert.endsAt()))
+                        assertThat(fixture.evaluation(alert.startsAt())).isZero();
+                        assertThat(fixture.second(alert.endsAt()))
                                 .isBetween(HELD_END, HELD_END + INTERVAL - 1);
                     });
         }
@@ -165,46 +199,11 @@ final class ReleasedBacklogTest {
     private ResumedMember resume(String name) throws IOException {
         return new ResumedMember(
                 name,
-                fixture.data(),
-                loop,
-                BacklogFixtureGenerator.ALERTMANAGER.replace("MOCK", "http://127.0.0.1"),
+                fixture,
+                DOWNTIME,
+                BacklogFixtureGenerator.ALERTMANAGER,
+                "{}",
                 BacklogFixtureGenerator.RULES);
-    }
-
-    /// Runs until a second. The senders deliver what the store lacks, and are punctual afterwards.
-    private void run(ResumedMember member, List<String> metrics, int until) throws Exception {
-        for (String metric : metrics) {
-            int stored = ReleasedDataTest.samples(member.store(), metric, fixture.origin()).size();
-            for (int second = stored; second < second(loop.now()); second++) {
-                write(member, metric, second);
-            }
-        }
-        while (second(loop.now()) < until) {
-            metrics.forEach(metric -> write(member, metric, second(loop.now())));
-            loop.advance(Duration.ofSeconds(1));
-        }
-    }
-
-    private void write(ResumedMember member, String metric, int second) {
-        member.write(
-                metric,
-                fixture.origin().plusSeconds(second),
-                LOADS.get(metric).test(second) ? 1 : 0);
-    }
-
-    private List<String> pages(ResumedMember member, String name) {
-        var pages = new ArrayList<String>();
-        for (Notification notification : member.notifications()) {
-            for (Alert alert : notification.alerts()) {
-                if (alert.name().equals(name)) {
-                    pages.add(
-                            alert.isResolved(notification.now())
-                                    ? "resolved " + span(alert.startsAt(), alert.endsAt())
-                                    : "firing from " + evaluation(alert.startsAt()));
-                }
-            }
-        }
-        return pages;
     }
 
     private static FieldReader timeline(Map<String, byte[]> timelines, String alert) {
@@ -218,17 +217,5 @@ final class ReleasedBacklogTest {
 
     private static String fingerprint(String alert) {
         return Labels.of("alertname", alert).fingerprint().toString();
-    }
-
-    private String span(Instant start, Instant end) {
-        return evaluation(start) + " to " + evaluation(end);
-    }
-
-    private int evaluation(Instant time) {
-        return second(time) / INTERVAL * INTERVAL;
-    }
-
-    private int second(Instant time) {
-        return (int) Duration.between(fixture.origin(), time).toSeconds();
     }
 }

@@ -11,6 +11,7 @@ import static tocsin.server.release.BacklogFixtureGenerator.storedGroup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ import java.util.UUID;
 
 /// The stored configuration, the teams' files and the shadow report that [BacklogFixtureGenerator]
 /// left.
+@Tag("long")
 final class ReleasedConfigurationTest {
     private static final String CONFIG = "/api/tocsin/v1/config";
     private static final String TEAMS =

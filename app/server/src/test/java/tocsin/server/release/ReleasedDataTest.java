@@ -10,6 +10,7 @@ import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ import java.util.stream.Stream;
 /// The data directories and backups of every release open with all that [DataFixtureGenerator] put
 /// into them. Components run on a clock set to the moment the release stopped, so nothing has
 /// expired. [ReleasedAdditionsTest] covers the kinds of data that 0.1.0 did not have.
+@Tag("long")
 final class ReleasedDataTest {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final Labels DISK_FULL = posted("DiskFull");
@@ -97,6 +99,22 @@ final class ReleasedDataTest {
                     "rule-timelines",
                     "rule-versions",
                     "shadow-rules");
+
+    /// [ReleasedLagTest] and [ReleasedOnCallTest] have their entries.
+    private static final List<String> MAPS_OF_0_4_0 =
+            List.of(
+                    "alert-holds",
+                    "heartbeats",
+                    "mute-exemptions",
+                    "on-call-announced",
+                    "on-call-calendars",
+                    "on-call-fetches",
+                    "on-call-overrides",
+                    "receipts",
+                    "rechecks",
+                    "rule-lags",
+                    "rule-ledger",
+                    "unnotified-incidents");
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
@@ -134,10 +152,17 @@ final class ReleasedDataTest {
                                         expected(
                                                 List.copyOf(openedMaps), ReleasedAdditionsTest.MAPS)
                                                 .stream(),
-                                        source.name().endsWith("0_3_0")
-                                                ? MAPS_OF_0_3_0.stream()
-                                                : Stream.of())
+                                        laterMaps())
                                 .toList());
+    }
+
+    private Stream<String> laterMaps() {
+        return switch (source) {
+            case DIRECTORY_0_1_0, DIRECTORY_0_2_0, BACKUP_0_2_0 -> Stream.of();
+            case DIRECTORY_0_3_0, BACKUP_0_3_0 -> MAPS_OF_0_3_0.stream();
+            case DIRECTORY_0_4_0, BACKUP_0_4_0 ->
+                    Stream.concat(MAPS_OF_0_3_0.stream(), MAPS_OF_0_4_0.stream());
+        };
     }
 
     @Test

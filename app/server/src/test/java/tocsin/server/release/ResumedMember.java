@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.TocsinFile;
 import tocsin.durable.DurableLog;
 import tocsin.history.MemoryHistory;
 import tocsin.http.Destinations;
@@ -17,14 +18,25 @@ import tocsin.mesh.MeshTiming;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.internal.Notices;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OnCallMetrics;
+import tocsin.oncall.internal.ScheduleNotices;
+import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.source.SourceException;
+import tocsin.receipt.internal.FollowUp;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleFile;
@@ -33,6 +45,7 @@ import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
+import tocsin.server.member.alerts.OnCallPart;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 import tocsin.testkit.MemoryLog;
@@ -43,27 +56,55 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
-/// The store, the rules and the pipeline of a member that continues from a data directory, in
-/// virtual time. It uses only released types, so it does not change with the rules' internal state.
+/// The store, the rules, the pipeline and the schedules of a member that continues from a fixture,
+/// in virtual time and at the fixture's own date. It uses only the released types of rules, so it
+/// does not change with their internal state.
 final class ResumedMember implements AutoCloseable {
     private static final String URL = "http://tocsin.example";
+
+    /// Nothing connects to it.
+    private static final String MOCK = "http://127.0.0.1";
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final List<Notification> notifications = new ArrayList<>();
     private final SimLoop loop;
     private final LocalStore store;
     private final Mesh mesh;
+    private final DataFixture fixture;
+    private final AlertPipeline pipeline;
+    private final Map<String, FollowUp.Result> outcomes = new HashMap<>();
 
-    /// @param rules the text of the file `rules.yml`
-    ResumedMember(String name, Path data, SimLoop loop, String alertmanager, String rules)
+    /// Takes the texts of `alertmanager.yml`, `tocsin.yml` and `rules.yml`.
+    ResumedMember(
+            String name,
+            DataFixture fixture,
+            Duration downtime,
+            String alertmanager,
+            String tocsin,
+            String rules)
             throws IOException {
-        this.loop = loop;
+        Path data = fixture.data();
+        var problems = new Problems();
+        WithOnCall<TocsinFile.Read> own =
+                WithOnCall.read(sections ->
+                        TocsinFile.read(
+                                Path.of("tocsin.yml"),
+                                tocsin.replace("MOCK", MOCK),
+                                problems,
+                                sections));
+        assertThat(problems.isEmpty()).as(problems::report).isTrue();
+        this.fixture = fixture;
+        this.loop = new SimLoop(fixture.stopped().plus(downtime).truncatedTo(ChronoUnit.SECONDS));
         this.store =
                 LocalStore.open(
                         StoreSettings.of(data.resolve("samples"))
@@ -76,7 +117,7 @@ final class ResumedMember implements AutoCloseable {
                         map -> copyOfLog(data.resolve("state").resolve(map)),
                         MeshTiming.defaults(),
                         registry);
-        var pipeline =
+        this.pipeline =
                 new AlertPipeline(
                         new AlertPipeline.Parts(
                                 loop,
@@ -87,10 +128,43 @@ final class ResumedMember implements AutoCloseable {
                                 () -> "unused",
                                 new Random(1)),
                         PipelineSettings.defaults(),
-                        captured(alertmanager),
+                        captured(alertmanager.replace("MOCK", MOCK))
+                                .with(own.value().outgoing().terms())
+                                .withTenants("namespace"),
                         registry);
+        startOnCall(Peers.alone(name), own.onCall());
         pipeline.open();
         startRules(name, rules, new Sink(pipeline, loop));
+    }
+
+    /// No fetch ever finishes, so only the stored calendars have shifts.
+    private void startOnCall(Peers peers, OnCallConfig config) {
+        OnCallHost host = pipeline.unwrap(OnCallHost.class);
+        host.use(config);
+        pipeline.use(pipeline.config());
+        Notices notices = host.notices(URL);
+        var metrics = new OnCallMetrics(registry, host.rosters(), loop::now);
+        var calendars =
+                new Calendars(
+                        mesh,
+                        loop,
+                        peers,
+                        host.rosters(),
+                        (_, _, _, _) -> {
+                            throw new AssertionError("no fetch runs");
+                        },
+                        _ -> {},
+                        metrics);
+        var part =
+                new OnCallPart(
+                        loop,
+                        new Heartbeats(mesh, loop, peers, notices, metrics),
+                        calendars,
+                        new ScheduleNotices(
+                                mesh, loop, host.rosters(), calendars::problems, notices));
+        part.heartbeats().use(config.heartbeats());
+        calendars.use(config.schedules());
+        part.start();
     }
 
     private void startRules(String name, String text, AlertSink alerts) {
@@ -121,7 +195,7 @@ final class ResumedMember implements AutoCloseable {
         assertThat(updated).isCompleted();
     }
 
-    /// The configuration, with each webhook replaced by one that records and accepts.
+    /// The configuration, with each notifier replaced by one that records and accepts.
     private PipelineConfig captured(String text) {
         var network =
                 Network.neverUsed(
@@ -139,27 +213,72 @@ final class ResumedMember implements AutoCloseable {
                         .read(Path.of("alertmanager.yml"), text, new Problems())
                         .orElseThrow()
                         .pipeline();
-        var webhook =
-                new Integration(
-                        "webhook",
-                        0,
-                        true,
-                        notification -> {
-                            notifications.add(notification);
-                            return new Delivery.Delivered(Map.of(), "");
-                        });
-        return config.withReceivers(
-                config.receivers().stream()
-                        .map(each -> new Receiver(each.name(), each.labels(), List.of(webhook)))
+        return config.withReceivers(config.receivers().stream().map(this::captured).toList());
+    }
+
+    private Receiver captured(Receiver receiver) {
+        return new Receiver(
+                receiver.name(),
+                receiver.labels(),
+                receiver.integrations().stream()
+                        .map(each ->
+                                new Integration(
+                                        each.name(),
+                                        each.index(),
+                                        each.sendResolved(),
+                                        new Provider()))
                         .toList());
     }
 
-    /// Stores a sender's sample.
-    void write(String metric, Instant time, double value) {
+    /// Runs until a second. The senders deliver what the store lacks, and are punctual afterwards.
+    ///
+    /// @param loads when each metric is 1
+    void run(Map<String, IntPredicate> loads, int until) throws SourceException {
+        var senders = new TreeMap<>(loads);
+        for (var sender : senders.entrySet()) {
+            int stored = ReleasedDataTest.samples(store, sender.getKey(), fixture.origin()).size();
+            for (int second = stored; second < fixture.second(loop.now()); second++) {
+                write(sender.getKey(), sender.getValue(), second);
+            }
+        }
+        while (fixture.second(loop.now()) < until) {
+            senders.forEach((metric, load) -> write(metric, load, fixture.second(loop.now())));
+            loop.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    private void write(String metric, IntPredicate load, int second) {
         var sample =
                 new SampleSink.Sample(
-                        Labels.of(Labels.METRIC_NAME, metric), time.toEpochMilli(), value);
+                        Labels.of(Labels.METRIC_NAME, metric),
+                        fixture.origin().plusSeconds(second).toEpochMilli(),
+                        load.test(second) ? 1 : 0);
         assertThat(store.append(List.of(sample))).isEmpty();
+    }
+
+    /// Sets what the provider of a call or message reports when it is polled.
+    void report(String id, FollowUp.Result outcome) {
+        outcomes.put(id, outcome);
+    }
+
+    /// The notifications of a rule's alert, with the times of their incidents.
+    List<String> pages(String name) {
+        var pages = new ArrayList<String>();
+        for (Notification notification : notifications) {
+            for (Alert alert : notification.alerts()) {
+                if (alert.name().equals(name)) {
+                    pages.add(
+                            alert.isResolved(notification.now())
+                                    ? "resolved " + fixture.span(alert.startsAt(), alert.endsAt())
+                                    : "firing from " + fixture.evaluation(alert.startsAt()));
+                }
+            }
+        }
+        return pages;
+    }
+
+    AlertPipeline pipeline() {
+        return pipeline;
     }
 
     LocalStore store() {
@@ -177,6 +296,29 @@ final class ResumedMember implements AutoCloseable {
         store.close();
     }
 
+    private final class Provider implements Notifier, FollowUp {
+        @Override
+        public Delivery send(Notification notification) {
+            notifications.add(notification);
+            return new Delivery.Delivered(Map.of(), "");
+        }
+
+        @Override
+        public <T> Optional<T> unwrap(Class<T> type) {
+            return Optional.of(this).filter(type::isInstance).map(type::cast);
+        }
+
+        @Override
+        public Duration lifetime() {
+            return Duration.ofMinutes(15);
+        }
+
+        @Override
+        public Result poll(String id) {
+            return outcomes.getOrDefault(id, new Pending());
+        }
+    }
+
     private record Sink(AlertPipeline pipeline, SimLoop loop) implements AlertSink {
         @Override
         public void accept(List<Alert> alerts) {
@@ -190,6 +332,26 @@ final class ResumedMember implements AutoCloseable {
             loop.execute(() -> {
                 var _ = pipeline.putMissed(incidents);
             });
+        }
+
+        @Override
+        public void acceptOvertaken(List<Alert> incidents) {
+            acceptMissed(incidents);
+        }
+
+        @Override
+        public void held(List<Alert> alerts) {
+            loop.execute(() -> pipeline.hold(alerts));
+        }
+
+        @Override
+        public void foundLate(List<Alert> alerts) {
+            loop.execute(() -> pipeline.foundLate(alerts));
+        }
+
+        @Override
+        public void rewound(List<Alert> incidents) {
+            loop.execute(() -> pipeline.rewound(incidents));
         }
     }
 

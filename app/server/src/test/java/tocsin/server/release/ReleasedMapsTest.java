@@ -1,0 +1,49 @@
+package tocsin.server.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import tocsin.mesh.Mesh;
+import tocsin.replica.MapSchema;
+import tocsin.server.environment.DataFormat;
+import tocsin.server.release.DataFixture.Form;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+
+/// A map that is empty in all fixtures of a release is guarded by no test.
+final class ReleasedMapsTest {
+    private static final List<String> RECORDINGS =
+            List.of("0.4.0", "0.4.0-backlog", "0.4.0-lag", "0.4.0-on-call", "0.4.0-history");
+
+    @ParameterizedTest
+    @EnumSource
+    void everyMapOfTheReleaseHasAnEntryThatThisVersionDecodes(Form form, @TempDir Path folder)
+            throws IOException {
+        var released = new TreeSet<String>();
+        var filled = new TreeSet<String>();
+        for (String recording : RECORDINGS) {
+            Path into = Files.createDirectory(folder.resolve(recording));
+            Path state = DataFixture.extract(recording, form, into).data().resolve("state");
+            // The release has left a directory for each of its maps, even an empty one.
+            List<String> maps = List.of(state.toFile().list());
+            released.addAll(maps);
+            for (MapSchema<?, ?> schema : DataFormat.maps()) {
+                String name = schema.name();
+                if (maps.contains(name)) {
+                    assertThat(Mesh.read(state.resolve(name), schema, (_, _) -> filled.add(name)))
+                            .as("corrupt bytes in %s of %s", name, recording)
+                            .isZero();
+                }
+            }
+        }
+        assertThat(released).hasSize(39);
+        assertThat(filled).containsExactlyElementsOf(released);
+    }
+}

@@ -1,0 +1,308 @@
+package tocsin.server.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.incident.IncidentSchema;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.notify.Notification;
+import tocsin.oncall.internal.AnnouncedSchema;
+import tocsin.oncall.internal.CalendarEvent;
+import tocsin.oncall.internal.CalendarSchema;
+import tocsin.oncall.internal.FetchSchema;
+import tocsin.oncall.internal.HeartbeatSchema;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.OverrideSchema;
+import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.internal.Shift;
+import tocsin.oncall.internal.ShiftOverride;
+import tocsin.outbox.Place;
+import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.ReceiptSchema;
+import tocsin.receipt.internal.Replies;
+import tocsin.server.configs.Content;
+import tocsin.server.configs.DocumentKey;
+import tocsin.server.configs.HistorySchema;
+import tocsin.server.configs.Tenant;
+import tocsin.server.release.DataFixture.Form;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The schedules, heartbeats, receipts and escalations that 0.4.0 left are read and continued.
+/// [OnCallFixtureGenerator] has their story. Times are seconds from the fixture's origin.
+@Tag("long")
+@ParameterizedClass
+@EnumSource(Form.class)
+final class ReleasedOnCallTest {
+    private static final Duration DOWNTIME = Duration.ofMinutes(1);
+    private static final Fingerprint NETWORK = Labels.of("alertname", "Network").fingerprint();
+    private static final int FIRST_FLUSH = 4;
+    private static final int CONFIGURED = 2;
+    private static final int PINGED = 11;
+
+    /// Shared by the tests, which change none of its maps.
+    private static DataFixture fixture;
+
+    @Parameter Form form;
+
+    @BeforeParameterizedClassInvocation
+    static void extract(Form form, @TempDir Path folder) throws IOException {
+        fixture = DataFixture.extract("0.4.0-on-call", form, folder);
+    }
+
+    @Test
+    void oneOverrideAppliesAndAnotherIsDeleted() throws IOException {
+        assertThat(fixture.entries(new OverrideSchema()))
+                .hasSize(2)
+                .allSatisfy((id, each) -> {
+                    assertThat(
+                                    List.of(
+                                            each.id(),
+                                            each.schedule(),
+                                            each.createdBy(),
+                                            each.comment()))
+                            .containsExactly(id, "database", "ana", "in Zürich");
+                    assertThat(List.of(each.createdAt(), each.startsAt(), each.endsAt()))
+                            .map(fixture::second)
+                            .containsExactly(2, 2, 480);
+                })
+                .extractingByKeys(
+                        "33ef45fa-ff59-4b05-846d-765b36fb25f0",
+                        "a4bf56b9-8276-4311-9ade-6eabbf9da68c")
+                .extracting(
+                        ShiftOverride::add,
+                        ShiftOverride::remove,
+                        each -> each.deletedAt().map(fixture::second))
+                .containsExactly(
+                        tuple(Optional.of("ben"), Optional.of("ana"), Optional.empty()),
+                        tuple(Optional.of("dee"), Optional.empty(), Optional.of(2)));
+    }
+
+    @Test
+    void calendarsHaveTheirEventsAndWarnings() throws IOException {
+        var content =
+                new CalendarSchema.Content(
+                        Instant.parse("2028-01-03T00:00:00Z"),
+                        List.of(
+                                new CalendarEvent(at(-3600), at(600), "cy", List.of()),
+                                new CalendarEvent(
+                                        at(600), at(7200), "Zürich", List.of("dee@example.org"))),
+                        List.of(
+                                "\"ana\" at 20270101T063833Z was skipped: EXRULE and RANGE are not"
+                                        + " supported"));
+        assertThat(fixture.entries(new CalendarSchema()))
+                .containsOnly(entry("network", content), entry("storage", content));
+    }
+
+    @Test
+    void oneCalendarWasFetchedAndAnotherIsFailing() throws IOException {
+        Map<String, FetchSchema.Fetch> fetches = fixture.entries(new FetchSchema());
+        assertThat(fetches).containsOnlyKeys("network", "storage");
+        assertThat(fetches.get("storage"))
+                .extracting(
+                        each -> fixture.second(each.at()),
+                        FetchSchema.Fetch::settings,
+                        FetchSchema.Fetch::failure)
+                .containsExactly(3, -799149250, Optional.empty());
+        assertThat(fetches.get("network").failure().orElseThrow())
+                .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
+                .containsExactly(13, "the server responded with status 503");
+    }
+
+    @Test
+    void everyScheduleWasAnnounced() throws IOException {
+        assertThat(fixture.entries(new AnnouncedSchema()))
+                .hasSize(4)
+                .extractingByKeys("database", "network", "storage", "bank/vault")
+                .allMatch(each -> fixture.second(each.at()) == 16)
+                .flatExtracting(AnnouncedSchema.Entry::people)
+                .containsExactly("ben", "cy", "cy", "eve");
+    }
+
+    @Test
+    void heartbeatsHaveTheirStartsAndPings() throws IOException {
+        assertThat(fixture.entries(new HeartbeatSchema()))
+                .hasSize(3)
+                .extractingByKeys("pinged", "waiting", "missing")
+                .extracting(
+                        each -> fixture.second(each.since()),
+                        each -> each.lastPing().map(fixture::second),
+                        each -> fixture.second(each.confirmedAt()))
+                .containsExactly(
+                        tuple(CONFIGURED, Optional.of(PINGED), PINGED),
+                        tuple(CONFIGURED, Optional.empty(), CONFIGURED),
+                        tuple(CONFIGURED, Optional.empty(), CONFIGURED));
+    }
+
+    /// A state is stored as its position in the enum.
+    @Test
+    void receiptsHaveEveryState() throws IOException {
+        Map<String, Receipt> receipts = fixture.entries(new ReceiptSchema());
+        assertThat(receipts).allSatisfy((key, each) -> assertThat(each.key()).isEqualTo(key));
+        assertThat(receipts.values())
+                .extracting(Receipt::key, Receipt::state)
+                .containsExactlyInAnyOrder(
+                        tuple("cy-call/twilio[0] ringing", Receipt.State.OPEN),
+                        tuple("phones/pushover[0] refused", Receipt.State.UNKNOWN),
+                        tuple("alarm/pushover[0] cancelled", Receipt.State.CANCELLED),
+                        tuple("phones/twilio[0] completed", Receipt.State.REACHED),
+                        tuple("phones/twilio[2] undelivered", Receipt.State.NOT_DELIVERED),
+                        tuple("phones/twilio[1] busy", Receipt.State.NOT_ANSWERED),
+                        tuple("phones/pushover[1] answered", Receipt.State.ACKNOWLEDGED));
+        assertThat(receipts.get("phones/twilio[1] busy").text())
+                .isEqualTo("the call was not answered (busy)");
+        Receipt open = receipts.get("cy-call/twilio[0] ringing");
+        assertThat(open.sender()).isEqualTo("fixture");
+        assertThat(List.of(open.newestStart(), open.at()))
+                .map(fixture::second)
+                .containsExactly(4, 5);
+        assertThat(open.groups())
+                .containsOnly(
+                        entry(
+                                "{}/{alertname=\"Network\"}:{alertname=\"Network\"}",
+                                Set.of(NETWORK)));
+    }
+
+    @Test
+    void twoEscalationsAreUnderWay() throws IOException {
+        assertThat(fixture.entries(new IncidentSchema(Duration.ofDays(5))).values())
+                .flatExtracting(each -> each.since().entrySet())
+                .extracting(Map.Entry::getKey, each -> fixture.second(each.getValue()))
+                .containsExactlyInAnyOrder(
+                        tuple(NETWORK, FIRST_FLUSH),
+                        tuple(Labels.of("alertname", "Database").fingerprint(), FIRST_FLUSH));
+    }
+
+    @Test
+    void aTenantHasItsOnCallConfiguration() throws IOException {
+        var documents = fixture.entries(new HistorySchema());
+        assertThat(
+                        documents
+                                .get(DocumentKey.onCall(new Tenant("bank")))
+                                .content()
+                                .map(Content::text))
+                .contains(OnCallFixtureGenerator.TENANT_ON_CALL);
+    }
+
+    @Test
+    void theOverrideAndTheStoredCalendarDecideWhoIsOnCall() throws Exception {
+        try (ResumedMember member = resume("fixture", DOWNTIME)) {
+            member.run(Map.of(), 120);
+
+            Rosters rosters = member.pipeline().unwrap(OnCallHost.class).rosters();
+            assertThat(rosters.get("database").orElseThrow().shifts(at(120), at(900)))
+                    .containsExactly(
+                            new Shift("ben", at(120), at(480), Shift.Source.OVERRIDE),
+                            new Shift("ana", at(480), at(900), Shift.Source.ROTATION));
+            assertThat(rosters.get("network").orElseThrow().shifts(at(120), at(900)))
+                    .containsExactly(
+                            new Shift("cy", at(120), at(600), Shift.Source.CALENDAR),
+                            new Shift("dee", at(600), at(900), Shift.Source.CALENDAR));
+        }
+    }
+
+    /// A copied or restored directory gets a new name. Heartbeats are checked every second and wait
+    /// one more for peers, and schedules are checked every 15 s.
+    @ParameterizedTest
+    @ValueSource(strings = {"fixture", "restored"})
+    void stepsHandoffsAndHeartbeatsComeOnTimeAndNothingIsRepeated(String name) throws Exception {
+        try (ResumedMember member = resume(name, DOWNTIME)) {
+            member.run(Map.of(), 660);
+
+            assertThat(member.notifications())
+                    .extracting(ReleasedOnCallTest::describe, each -> fixture.second(each.now()))
+                    .containsExactly(
+                            tuple("lead: Database", FIRST_FLUSH + 300),
+                            tuple("pager: TocsinHeartbeatMissing pinged", PINGED + 420 + 2),
+                            tuple("ana: Database", 480),
+                            tuple("pager: TocsinHeartbeatMissing waiting", CONFIGURED + 540 + 2),
+                            tuple("dee: Network", 600),
+                            tuple("pager: TocsinOnCallChanged", 604));
+        }
+    }
+
+    @Test
+    void aHandoffDuringTheDowntimeIsAnnounced() throws Exception {
+        try (ResumedMember member = resume("fixture", Duration.ofMinutes(10))) {
+            member.run(Map.of(), 700);
+
+            assertThat(member.notifications())
+                    .flatExtracting(Notification::alerts)
+                    .filteredOn(alert -> alert.name().equals("TocsinOnCallChanged"))
+                    .extracting(alert -> alert.annotations().get("summary"))
+                    .containsExactly("On call for network: dee, after cy");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fixture", "restored"})
+    void theOpenCallIsPolledAndItsFailureBringsTheNextStepForward(String name) throws Exception {
+        try (ResumedMember member = resume(name, DOWNTIME)) {
+            member.report("ringing", new FollowUp.Ended(Receipt.State.NOT_ANSWERED, "no answer"));
+            member.run(Map.of(), 150);
+
+            assertThat(member.notifications())
+                    .map(ReleasedOnCallTest::describe)
+                    .containsExactly("cy: Network");
+        }
+    }
+
+    @Test
+    void aKeyPressInTheOpenCallStopsItsEscalation() throws Exception {
+        try (ResumedMember member = resume("fixture", DOWNTIME)) {
+            var reply =
+                    member.pipeline()
+                            .unwrap(Replies.class)
+                            .acknowledge(Set.of(new Place("cy-call", "twilio", 0)), "ringing", "");
+            member.run(Map.of(), 660);
+
+            assertThat(reply).isCompletedWithValue(Replies.Result.ACKNOWLEDGED);
+            assertThat(member.pages("Network")).isEmpty();
+        }
+    }
+
+    private static ResumedMember resume(String name, Duration downtime) throws IOException {
+        return new ResumedMember(
+                name,
+                fixture,
+                downtime,
+                OnCallFixtureGenerator.ALERTMANAGER,
+                OnCallFixtureGenerator.TOCSIN,
+                "groups: []");
+    }
+
+    private static String describe(Notification notification) {
+        Labels group = notification.groupLabels();
+        return "%s: %s %s"
+                        .formatted(
+                                notification.receiver(),
+                                group.get("alertname"),
+                                group.get("heartbeat"))
+                        .strip()
+                + (notification.isFiring() ? "" : ", resolved");
+    }
+
+    private static Instant at(int second) {
+        return fixture.origin().plusSeconds(second);
+    }
+}
