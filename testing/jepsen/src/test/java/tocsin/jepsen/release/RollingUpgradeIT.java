@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -41,8 +42,8 @@ final class RollingUpgradeIT {
     private static final int RULE_GROUPS = 12;
     private static final String CONFIG =
             """
-            route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s}
-            receivers: [{name: pager, webhook_configs: [{url: "%s"}]}]
+            route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s, routes: [%s]}
+            receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s]
             """;
 
     /// Short-lived processes start faster without the optimising compiler.
@@ -53,20 +54,24 @@ final class RollingUpgradeIT {
                     Optional.empty());
 
     @TempDir private Path folder;
+
+    /// The alert of each expected notification.
     private final List<String> paged = new ArrayList<>();
+
     private final List<String> silenced = new ArrayList<>();
     private final Map<String, String> pendingSince = new HashMap<>();
     private Optional<AddedFeatures> added = Optional.empty();
+    private Optional<OnCallFeatures> onCall = Optional.empty();
 
     @Test
     void keepsStateAndPagesOnceFromTheNewestRelease() throws Exception {
-        upgradeAndRollBack("0.3.0");
+        upgradeAndRollBack("0.4.0");
     }
 
     /// Each release takes a build of its own, which CI has no time for.
     @Tag("soak")
     @ParameterizedTest(name = "from {0}")
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
     void keepsStateAndPagesOnceFromEveryRelease(String release) throws Exception {
         upgradeAndRollBack(release);
     }
@@ -74,6 +79,17 @@ final class RollingUpgradeIT {
     private void upgradeAndRollBack(String release) throws Exception {
         if (!release.equals("0.1.0")) {
             added = Optional.of(new AddedFeatures(TIMEOUT, !release.equals("0.2.0")));
+        }
+        var flags = new ArrayList<>(added.map(AddedFeatures::flags).orElse(List.of()));
+        if (!List.of("0.1.0", "0.2.0", "0.3.0").contains(release)) {
+            var features =
+                    new OnCallFeatures(
+                            TIMEOUT, List.of("Released", "Mixed", "Upgraded", "RolledBack"));
+            onCall = Optional.of(features);
+            flags.add(
+                    "--tocsin.config="
+                            + Files.writeString(folder.resolve("tocsin.yml"), features.settings()));
+            paged.add(OnCallFeatures.ALERT);
         }
         Product product =
                 new Product.Upgraded(
@@ -84,7 +100,7 @@ final class RollingUpgradeIT {
                                         "--rules=" + writeRules(),
                                         "--cluster.peer-timeout=2s",
                                         "--cluster.reconnect-interval=1s"))
-                        .with(added.map(AddedFeatures::flags).orElse(List.of()));
+                        .with(flags);
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
                         Cluster.on(
@@ -92,8 +108,7 @@ final class RollingUpgradeIT {
                                 product,
                                 folder,
                                 Files.writeString(
-                                        folder.resolve("alertmanager.yml"),
-                                        CONFIG.formatted(sink.url())))) {
+                                        folder.resolve("alertmanager.yml"), config(sink)))) {
             Member a = cluster.member(0);
             Member b = cluster.member(1);
             cluster.start();
@@ -118,14 +133,22 @@ final class RollingUpgradeIT {
             cluster.awaitWhole();
             exchange("RolledBack", cluster, sink);
 
-            // A duplicate would follow after the peer timeout and the next flush.
-            Waiting.pause(Duration.ofSeconds(4));
+            // A duplicate would follow its original after the peer timeout and the next flush.
+            Instant lastPage = sink.pages().getLast().at();
+            Waiting.pause(Duration.between(Instant.now(), lastPage.plusSeconds(4)));
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
                     .extracting(WebhookSink.NotifiedAlert::name)
                     .as(cluster::logs)
                     .containsExactlyInAnyOrderElementsOf(paged);
         }
+    }
+
+    private String config(WebhookSink sink) {
+        return CONFIG.formatted(
+                onCall.isPresent() ? OnCallFeatures.ROUTE : "",
+                sink.url(),
+                onCall.map(OnCallFeatures::receivers).orElse(""));
     }
 
     /// Restarts a member while its peer is paused, so that its state can only come from its disk.
@@ -151,6 +174,7 @@ final class RollingUpgradeIT {
 
     /// Each member receives an alert that pages, and one that a silence from its peer mutes.
     private void exchange(String phase, Cluster cluster, WebhookSink sink) {
+        Instant start = Instant.now();
         for (int i = 0; i < 2; i++) {
             Member member = cluster.member(i);
             String name = phase + i;
@@ -185,6 +209,10 @@ final class RollingUpgradeIT {
                     .required();
             paged.add(name);
             silenced.add(muted);
+            onCall.ifPresent(features -> {
+                features.write(member, name);
+                paged.add(OnCallFeatures.ALERT);
+            });
         }
         Waiting.until(
                 phase + " alerts are replicated and delivered",
@@ -194,9 +222,10 @@ final class RollingUpgradeIT {
                     return paged.stream()
                             .allMatch(name -> sink.notificationCount(name, "firing") > 0);
                 });
+        onCall.ifPresent(features -> features.awaitPages(cluster, sink));
         added.ifPresent(features -> features.exchange(phase, cluster, paged));
         for (Member member : cluster.members()) {
-            assertRulesRun(member);
+            assertRulesRun(member, start);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
                     .filteredOn(line ->
                             line.matches(
@@ -212,12 +241,16 @@ final class RollingUpgradeIT {
                 folder.resolve("rules.yml"),
                 IntStream.range(0, RULE_GROUPS)
                         .mapToObj(group::formatted)
-                        .collect(Collectors.joining("", "groups:\n", "")));
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "groups:\n",
+                                        onCall.isPresent() ? OnCallFeatures.RULE_GROUP : "")));
     }
 
-    /// Every alerting rule is still evaluated, and its `for` timer has not restarted.
-    private void assertRulesRun(Member member) {
-        Instant start = Instant.now();
+    /// Every alerting rule is evaluated after `start`, and its `for` timer has not restarted.
+    private void assertRulesRun(Member member, Instant start) {
+        int expected = RULE_GROUPS + (onCall.isPresent() ? 1 : 0);
         Waiting.until(
                 "every rule group is evaluated",
                 TIMEOUT,
@@ -230,7 +263,7 @@ final class RollingUpgradeIT {
                                                                                 .asText())
                                                                 .isAfter(start))
                                         .count()
-                                == RULE_GROUPS);
+                                == expected);
         for (JsonNode rule : rules(member)) {
             String since = rule.at("/alerts/0/activeAt").asText();
             assertThat(since)
@@ -245,7 +278,8 @@ final class RollingUpgradeIT {
 
     private void assertState(Member member) {
         assertThat(values(member, "/api/v2/alerts?silenced=false", "alertname"))
-                .containsExactlyInAnyOrderElementsOf(paged);
+                .containsExactlyInAnyOrderElementsOf(Set.copyOf(paged));
+        onCall.ifPresent(features -> features.assertState(member));
         assertThat(values(member, "/api/v2/alerts?active=false", "alertname"))
                 .containsExactlyInAnyOrderElementsOf(silenced);
         assertThat(values(member, "/api/v2/silences", "comment"))
