@@ -74,7 +74,7 @@ final class LagFixtureGenerator {
     private static final int STALL = 10;
     private static final int LAG = 35;
 
-    /// So late that only the stored start of its lag makes a rewind reach `Lagging`.
+    /// So late that the samples after a restart alone would not rewind as far as `Lagging`.
     private static final int RECOVERY = 110;
 
     private final FixtureProcess member;
