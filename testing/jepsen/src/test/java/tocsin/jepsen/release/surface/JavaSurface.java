@@ -1,16 +1,25 @@
 package tocsin.jepsen.release.surface;
 
-import java.io.File;
+import com.fasterxml.jackson.databind.node.TextNode;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -24,6 +33,9 @@ final class JavaSurface {
     /// The entry of a type that other programs can extend or implement.
     static final String EXTENSIBLE = "extensible";
 
+    /// Its constants are meant to change with each release.
+    private static final String VERSIONS = "tocsin.version.Version";
+
     private static final Pattern SHIPPED =
             Pattern.compile(
                     "tocsin/server/Main\\.class|tocsin/(?!server/|jepsen/|testkit/)[^-]*\\.class");
@@ -32,25 +44,42 @@ final class JavaSurface {
 
     private final Listing api = new Listing();
     private final Listing abstractMethods = new Listing();
+    private final Listing shapes;
 
-    private JavaSurface() {}
+    private JavaSurface(List<Class<?>> types) {
+        shapes = JavaShapes.of(types);
+    }
 
-    static void write(Path api, Path abstractMethods)
-            throws IOException, ReflectiveOperationException {
-        var surface = new JavaSurface();
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            for (String file : files(Path.of(entry))) {
-                if (SHIPPED.matcher(file).matches()) {
+    /// Describes the types in these jars and directories.
+    static JavaSurface of(List<Path> classPath, ClassLoader loader)
+            throws IOException, ClassNotFoundException {
+        var types = new ArrayList<Class<?>>();
+        for (Path entry : classPath) {
+            for (String file : files(entry)) {
+                if (SHIPPED.matcher(file).matches() && !file.contains("/internal/")) {
                     String name = file.substring(0, file.lastIndexOf('.')).replace('/', '.');
-                    Class<?> type = Class.forName(name, false, JavaSurface.class.getClassLoader());
+                    Class<?> type = Class.forName(name, false, loader);
                     if (isVisible(type)) {
-                        surface.describe(type);
+                        types.add(type);
                     }
                 }
             }
         }
-        surface.api.write(api);
-        surface.abstractMethods.write(abstractMethods);
+        var surface = new JavaSurface(types);
+        types.forEach(surface::describe);
+        return surface;
+    }
+
+    Listing api() {
+        return api;
+    }
+
+    Listing abstractMethods() {
+        return abstractMethods;
+    }
+
+    Listing shapes() {
+        return shapes;
     }
 
     private static List<String> files(Path entry) throws IOException {
@@ -94,6 +123,11 @@ final class JavaSurface {
                         && !Modifier.isFinal(type.getModifiers());
         if (extensible) {
             api.add(name, EXTENSIBLE);
+            if (type.isInterface()) {
+                lambdaTarget(type);
+            } else {
+                overridableMethods(type);
+            }
         }
         members(type, type, extensible);
         for (Method method : type.getMethods()) {
@@ -103,18 +137,97 @@ final class JavaSurface {
         }
     }
 
+    /// A lambda stops compiling if the only abstract method gets a default.
+    private void lambdaTarget(Class<?> type) {
+        List<String> methods =
+                Stream.of(type.getMethods())
+                        .filter(method ->
+                                Modifier.isAbstract(method.getModifiers())
+                                        && !overridesObject(method))
+                        .map(JavaSurface::erased)
+                        .distinct()
+                        .toList();
+        if (methods.size() == 1) {
+            api.add(type.getName(), "functional " + methods.getFirst());
+        }
+    }
+
+    /// The nearest declaration of a method decides whether it is final.
+    private void overridableMethods(Class<?> type) {
+        var nearest = new HashMap<String, Integer>();
+        Stream.concat(
+                        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                                .filter(parent -> parent.getName().startsWith("tocsin."))
+                                .flatMap(parent -> Stream.of(parent.getDeclaredMethods()))
+                                .filter(method -> !method.isSynthetic()),
+                        Stream.of(type.getMethods()))
+                .forEach(method -> nearest.putIfAbsent(erased(method), method.getModifiers()));
+        nearest.forEach((method, modifiers) -> {
+            if (isVisible(modifiers)
+                    && !Modifier.isFinal(modifiers)
+                    && !Modifier.isStatic(modifiers)) {
+                api.add(type.getName(), "overridable " + method);
+            }
+        });
+    }
+
+    private void field(String type, Field field) {
+        String name = field.getName();
+        api.add(
+                type,
+                shorten(
+                        modifiers(field.getModifiers())
+                                + name
+                                + ": "
+                                + field.getGenericType().getTypeName()));
+        if (!Modifier.isFinal(field.getModifiers())) {
+            api.add(type, "assignable " + name);
+        } else if (field.getType().isPrimitive() || field.getType().equals(String.class)) {
+            boolean varies = type.equals(VERSIONS);
+            constant(field)
+                    .map(value -> varies ? "*" : value)
+                    .ifPresent(value -> api.add(type, "constant " + name + " = " + value));
+        }
+    }
+
+    /// The value that the compiler copies into callers, and accepts as a case label. Only the class
+    /// file shows whether a field has one.
+    private static Optional<String> constant(Field field) {
+        Class<?> owner = field.getDeclaringClass();
+        try (var file =
+                owner.getResourceAsStream("/" + owner.getName().replace('.', '/') + ".class")) {
+            return ClassFile.of().parse(file.readAllBytes()).fields().stream()
+                    .filter(each -> each.fieldName().equalsString(field.getName()))
+                    .findFirst()
+                    .flatMap(each -> each.findAttribute(Attributes.constantValue()))
+                    .map(attribute -> attribute.constant().constantValue())
+                    .map(value ->
+                            value instanceof String text
+                                    ? new TextNode(text).toString()
+                                    : String.valueOf(value));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Lists the type arguments of supertypes, which determine the inherited signatures.
+    private void genericSupertypes(String type, Class<?> declaring) {
+        Stream.concat(
+                        Stream.ofNullable(declaring.getGenericSuperclass()),
+                        Stream.of(declaring.getGenericInterfaces()))
+                .filter(parent ->
+                        parent instanceof ParameterizedType generic
+                                && !generic.getRawType().equals(Enum.class))
+                .forEach(parent -> api.add(type, "is " + shorten(parent.getTypeName())));
+    }
+
     private void members(Class<?> type, Class<?> declaring, boolean extensible) {
         String name = type.getName();
         if (declaring.getName().startsWith("tocsin.")) {
+            genericSupertypes(name, declaring);
             for (Field field : declaring.getDeclaredFields()) {
                 if (isVisible(field.getModifiers())) {
-                    api.add(
-                            name,
-                            shorten(
-                                    modifiers(field.getModifiers())
-                                            + field.getName()
-                                            + ": "
-                                            + field.getGenericType().getTypeName()));
+                    field(name, field);
                 }
             }
             for (Method method : declaring.getDeclaredMethods()) {
@@ -149,6 +262,10 @@ final class JavaSurface {
     private static boolean overridesObject(Method method) {
         return Set.of("equals(Object): boolean", "hashCode(): int", "toString(): String")
                 .contains(signature(method));
+    }
+
+    private static String erased(Method method) {
+        return shorten(method.getName() + "(" + names(method.getParameterTypes()) + ")");
     }
 
     private static String signature(Method method) {
@@ -186,11 +303,11 @@ final class JavaSurface {
                 + (Modifier.isStatic(modifiers) ? "static " : "");
     }
 
-    private static String shorten(String text) {
+    static String shorten(String text) {
         return COMMON_PACKAGE.matcher(text).replaceAll("");
     }
 
-    private static boolean isVisible(Class<?> type) {
+    static boolean isVisible(Class<?> type) {
         return isVisible(type.getModifiers())
                 && !type.getName().contains(".internal.")
                 && (type.getEnclosingClass() == null || isVisible(type.getEnclosingClass()));
