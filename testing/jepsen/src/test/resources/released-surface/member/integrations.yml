@@ -2,6 +2,7 @@
 # to MockServices. payloads.txt depends on these values, so add integrations but do not change one.
 routes:
 - {matchers: [alertname=HighLoad], receiver: all, group_interval: 1s}
+- {matchers: [alertname=Paged], receiver: pager, group_interval: 1s}
 receivers:
 - name: all
   webhook_configs:
@@ -238,3 +239,25 @@ receivers:
     html: '<p>{{ .CommonAnnotations.summary }}</p>'
     threading: {enabled: true, thread_by_date: none}
     action_links: true
+# For PagingScenario. In tocsin.yml, pager escalates to a schedule on which Ana is on call.
+- name: pager
+  msteams_configs: [{webhook_url: http://RECEIVER/paging/msteams, action_links: true}]
+  msteamsv2_configs: [{webhook_url: http://RECEIVER/paging/msteamsv2, action_links: true}]
+  webhook_configs:
+  - url: http://RECEIVER/paging/webhook
+    payload:
+      link: '{{ template "tocsin.acknowledge_url" . }}'
+      text: '{{/* text */}}on call: {{ onCall "primary" }}'
+- name: ana
+  pushover_configs: [{api_url: http://RECEIVER/paging/pushover, user_key: user, token: token, acknowledge: true}]
+  twilio_configs:
+  - &plain {api_url: http://RECEIVER/paging/twilio/plain, account_sid: AC1, auth_token: token, from: '+15555550100', to: '+15555550101'}
+  - {<<: *plain, mode: sms}
+  - &full
+    <<: *plain
+    api_url: http://RECEIVER/paging/twilio/full
+    to: '+15555550102'
+    text: '{{ .Status }}: {{ .CommonAnnotations.summary }}'
+    callback_url: http://tocsin.example/api/tocsin/v1/twilio
+  - {<<: *full, mode: sms, send_resolved: true}
+- {name: ben, webhook_configs: [{url: http://RECEIVER/ben}]}

@@ -1,4 +1,5 @@
 rule_files: [second-rules.yml]
+evaluation: {max_settle: 0s}
 scopes:
   label: namespace
   limits: {max_series: 1000, max_alerts: 1000}

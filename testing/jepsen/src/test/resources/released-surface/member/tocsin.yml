@@ -1,5 +1,6 @@
 rule_files: [rules.yml, invalid-rules.yml, shadowed-rules.yml]
-evaluation: {interval: 1s, quarantine: true}
+# Without max_settle, each evaluation would wait as long as the scenario's samples are old.
+evaluation: {interval: 1s, quarantine: true, max_settle: 0s}
 alerting:
   alertmanagers:
     - static_configs: [{targets: ["RECEIVER"]}]
@@ -18,3 +19,20 @@ shadow_rules:
   servers: [{urls: ["http://RECEIVER/shadowed"]}]
   groups: [{group: moving}]
   interval: 1s
+on_call:
+  people:
+    ana: {notify: [{receiver: ana}]}
+    ben: {notify: [{receiver: ben}]}
+  schedules:
+    primary: {fallback: accepting, rotations: [{people: [ana], start: '2020-01-06T09:00', length: 1w}]}
+    weekly: {fallback: accepting, rotations: [{people: [ana, ben], start: '2020-01-06T09:00', length: 1w}]}
+    vacant: {fallback: accepting, rotations: [{people: [ana], start: '2099-01-05T09:00', length: 1w}]}
+    imported:
+      fallback: accepting
+      calendar: {url: "http://RECEIVER/paging/calendar.ics"}
+      notices: {problems: false}
+  heartbeats:
+    backup: {timeout: 1s, labels: {team: a}}
+outbox:
+  receivers:
+    pager: {escalations: [{schedule: primary, after: 0s}]}

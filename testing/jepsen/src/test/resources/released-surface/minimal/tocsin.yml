@@ -14,6 +14,7 @@ outbox:
   defaults: {}
   receivers:
     a: {rate: {per_second: 1}, digest: {above: 1}, fallback: {receiver: b}}
+    c: {escalations: [{schedule: a, after: 1m}]}
 mustache: [{receiver: a, integration: slack, fields: {text: a}}]
 silences:
   policy: {}
@@ -22,6 +23,11 @@ silences:
 storages:
   - {name: a, query: {urls: [http://localhost]}, write: {url: http://localhost, queue_config: {}}}
   - {name: b, read: {urls: [http://localhost]}}
+  - name: c
+    query: {urls: [http://localhost], sigv4: {region: a, access_key: a, secret_key: a}}
+    write: {url: http://localhost, azuread: {workload_identity: {client_id: &id 00000000-0000-0000-0000-000000000000, tenant_id: *id}}}
+  - name: d
+    query: {urls: [http://localhost], azuread: {oauth: {client_id: *id, client_secret: a, tenant_id: *id}}}
 shadow_rules:
   servers: [{urls: [http://localhost]}]
   groups: [{group: a}]
@@ -29,4 +35,14 @@ shadow_rules:
 scopes:
   label: a
   limits: {}
+  allow: {}
   teams: {a: {limits: {}}}
+on_call:
+  people: {a: {notify: [{receiver: a}]}}
+  schedules:
+    a:
+      fallback: a
+      rotations: [{people: [a], start: "2020-01-06T09:00", length: 1w}]
+      calendar: {url: http://localhost}
+      notices: {}
+  heartbeats: {a: {timeout: 1m}}

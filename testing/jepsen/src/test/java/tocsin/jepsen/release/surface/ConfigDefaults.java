@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.WebConfig;
@@ -19,6 +20,7 @@ import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +94,17 @@ final class ConfigDefaults {
                                                 read.pipeline(),
                                                 read.tracing(),
                                                 read.eventOutputs())));
-        readers.put("tocsin.yml", (text, problems) -> TocsinFile.read(FILE, text, problems));
+        readers.put(
+                "tocsin.yml",
+                (text, problems) -> {
+                    var sections = new ArrayList<Object>();
+                    return List.of(TocsinFile.read(FILE, text, problems, sections::add), sections);
+                });
+        readers.put(
+                "per-source.yml",
+                (text, problems) ->
+                        YamlReader.read(FILE.toString(), text, problems)
+                                .map(top -> PerSource.read(Fields.of(top, problems), Path.of(""))));
         readers.put(
                 "prometheus.yml",
                 (text, problems) ->

@@ -2,6 +2,8 @@ package tocsin.jepsen.release.surface;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import tocsin.jepsen.process.Http;
+
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,6 +29,8 @@ final class HttpScenario {
         member.set("earlier", now.minusSeconds(60));
         member.set("later", now.plusSeconds(600));
         ingest();
+        heartbeats();
+        schedules();
         // Before the queries: `labels?limit=1` warns only once the rules have stored more labels.
         rules();
         shadowedRules();
@@ -61,6 +65,7 @@ final class HttpScenario {
         teams();
         storedRules();
         storedRoutes();
+        member.asTenant("billing", this::storedOnCall);
     }
 
     private void shadowedRules() {
@@ -131,6 +136,50 @@ final class HttpScenario {
         member.set("base", restored.path("id").asText());
         member.form("POST /uploaded-config", "version={version}&base={base}");
         member.call("DELETE " + path);
+    }
+
+    private void storedOnCall() {
+        member.yaml(
+                "POST " + MIMIR + "/api/v1/alerts",
+                "alertmanager_config: '{route: {receiver: a}, receivers: [{name: a}]}'");
+        String path = OWN + "/config/on-call";
+        for (String timeout : List.of("1h", "2h")) {
+            member.yaml("PUT " + path, "on_call: {heartbeats: {job: {timeout: " + timeout + "}}}");
+        }
+        member.get(path, path + "/diff");
+        member.set(
+                "version", member.call("GET " + path + "/versions").at("/versions/1/id").asText());
+        member.call("POST " + path + "/rollback?version={version}");
+        member.call("DELETE " + path);
+    }
+
+    private void heartbeats() {
+        for (String method : List.of("GET", "POST", "PUT", "PATCH")) {
+            member.call(method + " " + OWN + "/heartbeats/backup/ping");
+            member.call(method + " /v2/heartbeats/backup/ping");
+        }
+        member.get(OWN + "/heartbeats", OWN + "/heartbeats/unknown/ping");
+    }
+
+    private void schedules() {
+        String overrides = OWN + "/schedules/weekly/overrides";
+        JsonNode override =
+                member.json(
+                        "POST " + overrides,
+                        """
+                        {"add": "ben", "remove": "ana", "startsAt": "{now}", "endsAt": "{later}",
+                         "createdBy": "a", "comment": "b"}
+                        """);
+        member.set("override", override.path("id").asText());
+        member.await(OWN + "/schedules/imported/shifts", "\"ben\"");
+        member.get(
+                overrides,
+                OWN + "/schedules",
+                OWN + "/schedules/weekly/shifts?since={now}&until={later}",
+                "/on-call",
+                "/on-call?schedule=weekly");
+        member.call("DELETE " + overrides + "/{override}");
+        member.form("POST /on-call", "schedule=weekly&add=ben&endsAt=2099-01-01T00:00&createdBy=a");
     }
 
     private void ingest() {
@@ -300,7 +349,12 @@ final class HttpScenario {
                     """
                             .formatted(end));
         }
-        member.await(OWN + "/noise", "flapping\":[{", "timeToResolve", "timeToAcknowledge");
+        member.await(
+                OWN + "/noise",
+                "flapping\":[{",
+                "timeToResolve",
+                "timeToAcknowledge",
+                "people\":[{");
         member.await(OWN + "/explain?filter=alertname=Kept", "lastTold", "nextFlush", "\"detail\"");
         member.get(
                 OWN + "/explain?filter=alertname=Kep",
@@ -396,6 +450,16 @@ final class HttpScenario {
         member.form("POST /graph", "g0.expr=1");
         member.form("POST /query", "g0.expr=1");
         member.form("POST /rules/replay", "last=1m&night=22:00-06:00&zone=UTC");
+        cancelConsoleReplay();
+    }
+
+    /// Nothing reads its report, which would cost seconds of CPU time.
+    private void cancelConsoleReplay() {
+        for (String id : Http.parse(member.read(OWN + "/replay")).findValuesAsText("id")) {
+            if (!id.equals(member.expand("{replay}"))) {
+                member.callUnlisted("DELETE " + OWN + "/replay/" + id);
+            }
+        }
     }
 
     /// The links in mails and the buttons in Slack messages.

@@ -54,15 +54,10 @@ final class Listing {
 
     /// The entries that `other` lacks, as `section: entry`.
     List<String> missingFrom(Listing other) {
-        return missingFrom(other, Map.of());
-    }
-
-    /// @param replaced entries in whose place `other` must have a different one
-    List<String> missingFrom(Listing other, Map<String, String> replaced) {
         var missing = new ArrayList<String>();
         sections.forEach((section, entries) -> {
             for (String entry : entries) {
-                if (!other.entries(section).contains(replaced.getOrDefault(entry, entry))) {
+                if (!other.entries(section).contains(entry)) {
                     missing.add(section + ": " + entry);
                 }
             }

@@ -66,9 +66,13 @@ record MemberSurface(
                         "--enable-feature=utf8-strict-mode,promql-duration-expr,"
                                 + "promql-binop-fill-modifiers")) {
             first.awaitReady();
+            var sent = new PayloadSurface(payloads);
+            var paging = new PagingScenario(first, mocks, sent);
+            paging.fire();
             new HttpScenario(first).run();
+            paging.acknowledgeAndResolve();
             described.addAll(DescribedRoutes.of(Http.parse(first.read("/api/openapi.json"))));
-            payloads.addAll(PayloadSurface.observe(first, mocks));
+            sent.fireAndResolve(first, mocks);
             metrics.addAll(first.metrics());
             try (var second =
                     new ObservedMember(
@@ -88,6 +92,7 @@ record MemberSurface(
                 second.awaitReady();
                 new HttpScenario(second).runOnSecondMember();
                 metrics.addAll(second.metrics());
+                paging.finish();
             }
         }
     }

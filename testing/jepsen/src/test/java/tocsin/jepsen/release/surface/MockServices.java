@@ -110,6 +110,7 @@ final class MockServices implements AutoCloseable {
             case "wechat" -> "{\"errcode\": 0, \"access_token\": \"token\"}";
             case "rocketchat" -> "{\"success\": true}";
             case "shadowed" -> shadowedReply(path);
+            case "paging" -> pagingReply(path);
             case "jira" -> jiraReply(path);
             case "issuer" ->
                     withAddresses(
@@ -119,6 +120,29 @@ final class MockServices implements AutoCloseable {
                              "token_endpoint": "http://RECEIVER/token", "response_types_supported": ["code"],
                              "subject_types_supported": ["public"], "id_token_signing_alg_values_supported": ["RS256"]}
                             """);
+            default -> "";
+        };
+    }
+
+    /// Calls are answered and SMS are delivered, but an alarm rings until it is cancelled.
+    private static String pagingReply(String path) {
+        return switch (path.split("/", -1)[2]) {
+            case "twilio" ->
+                    "{\"sid\": \"ID1\", \"status\": \"%s\"}"
+                            .formatted(path.contains("/Calls") ? "completed" : "delivered");
+            case "pushover" -> "{\"status\": 1, \"receipt\": \"ID1\", \"acknowledged\": 0}";
+            case "calendar.ics" ->
+                    """
+                    BEGIN:VCALENDAR
+                    VERSION:2.0
+                    BEGIN:VEVENT
+                    UID:1
+                    DTSTART:20200101T000000Z
+                    DTEND:20990101T000000Z
+                    SUMMARY:ben
+                    END:VEVENT
+                    END:VCALENDAR
+                    """;
             default -> "";
         };
     }

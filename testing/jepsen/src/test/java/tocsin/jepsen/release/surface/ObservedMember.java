@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -42,6 +43,7 @@ final class ObservedMember implements AutoCloseable {
     private final Path directory;
     private final Listing responses;
     private final Process process;
+    private Optional<String> tenant = Optional.empty();
 
     ObservedMember(Build build, Path directory, Listing responses, String... flags)
             throws IOException {
@@ -69,6 +71,16 @@ final class ObservedMember implements AutoCloseable {
     /// Gives `{name}` a value in later routes and bodies.
     void set(String name, Object value) {
         variables.put(name, value.toString());
+    }
+
+    /// Makes the requests of `calls` with a tenant's header.
+    void asTenant(String name, Runnable calls) {
+        tenant = Optional.of(name);
+        try {
+            calls.run();
+        } finally {
+            tenant = Optional.empty();
+        }
     }
 
     void get(String... paths) {
@@ -111,8 +123,16 @@ final class ObservedMember implements AutoCloseable {
         call(route, "application/yaml", body);
     }
 
-    void form(String route, String body) {
-        call(route, "application/x-www-form-urlencoded", body);
+    /// Returns the body of the response.
+    String form(String route, String body, String... headers) {
+        HttpResponse<String> response =
+                send(
+                        route,
+                        "application/x-www-form-urlencoded",
+                        expand(body).getBytes(StandardCharsets.UTF_8),
+                        headers);
+        list(route, response);
+        return response.body();
     }
 
     JsonNode call(String route, String type, String body) {
@@ -121,6 +141,11 @@ final class ObservedMember implements AutoCloseable {
 
     void protobuf(String route, byte[] body, String... headers) {
         list(route, send(route, "application/x-protobuf", body, headers));
+    }
+
+    /// Makes a request that must succeed, but whose fields depend on timing.
+    void callUnlisted(String route) {
+        assertThat(send(route, "", new byte[0]).statusCode()).as(route).isEqualTo(200);
     }
 
     /// Returns a body without listing its fields.
@@ -138,7 +163,7 @@ final class ObservedMember implements AutoCloseable {
         return Files.readString(directory.resolve("log"));
     }
 
-    private String expand(String text) {
+    String expand(String text) {
         return VARIABLE.matcher(text).replaceAll(match -> variables.get(match.group(1)));
     }
 
@@ -150,6 +175,7 @@ final class ObservedMember implements AutoCloseable {
                         .header("Sec-Fetch-Site", "same-origin")
                         .header("Authorization", "Bearer token-of-web.yml")
                         .method(parts[0], HttpRequest.BodyPublishers.ofByteArray(body));
+        tenant.ifPresent(name -> request.header("X-Scope-OrgID", name));
         if (!type.isEmpty()) {
             request.header("Content-Type", type);
         }

@@ -47,16 +47,22 @@ final class PayloadSurface {
               "startsAt": "2020-01-01T00:00:00Z"%s}]
             """;
 
-    private final Listing listing = new Listing();
+    /// The code in an SMS, which follows from the idempotency key.
+    private static final Pattern REPLY_CODE = Pattern.compile("(?<=reply: ack )\\d{6}$");
 
-    private PayloadSurface() {}
+    /// Leaves out the paths of the other scenarios, of which most have one segment.
+    private static final String INTEGRATION_PATH = "/(?!api/v2/alerts|shadowed/|paging/).+/.*";
 
-    static Listing observe(ObservedMember member, MockServices mocks)
+    private final Listing listing;
+
+    PayloadSurface(Listing listing) {
+        this.listing = listing;
+    }
+
+    void fireAndResolve(ObservedMember member, MockServices mocks)
             throws IOException, MessagingException {
-        var surface = new PayloadSurface();
-        surface.send(member, mocks, "firing", "", 1);
-        surface.send(member, mocks, "resolved", ", \"endsAt\": \"2020-01-01T01:00:00Z\"", 2);
-        return surface.listing;
+        send(member, mocks, "firing", "", 1);
+        send(member, mocks, "resolved", ", \"endsAt\": \"2020-01-01T01:00:00Z\"", 2);
     }
 
     private void send(
@@ -77,8 +83,7 @@ final class PayloadSurface {
                                                 && each.has("lastSuccess")));
         mocks.requests.stream()
                 .skip(earlierRequests)
-                // The scenario's receivers and storages have paths of one segment.
-                .filter(request -> request.url().getPath().matches("/(?!api/v2/alerts).+/.*"))
+                .filter(request -> request.url().getPath().matches(INTEGRATION_PATH))
                 .forEach(request -> request(status, request));
         for (var mail : mocks.mails.stream().skip(earlierMails).toList()) {
             var message =
@@ -89,7 +94,7 @@ final class PayloadSurface {
         }
     }
 
-    private void request(String status, MockServices.Request request) {
+    void request(String status, MockServices.Request request) {
         String section = request.url().getRawPath() + " " + request.method() + " " + status;
         request.headers()
                 .forEach((name, values) ->
@@ -133,12 +138,15 @@ final class PayloadSurface {
         for (String pair : text.split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2) {
-                text(section, kind + " " + parts[0], URLDecoder.decode(parts[1], UTF_8));
+                text(
+                        section,
+                        kind + " " + parts[0],
+                        REPLY_CODE.matcher(URLDecoder.decode(parts[1], UTF_8)).replaceAll("*"));
             }
         }
     }
 
-    private void text(String section, String path, String value) {
+    void text(String section, String path, String value) {
         json(section, path, new TextNode(value));
     }
 

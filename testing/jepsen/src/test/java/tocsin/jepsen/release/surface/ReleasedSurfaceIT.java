@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /// Everything that a release offered still exists, with the same defaults and payloads. Additions
-/// pass. The README beside the listings explains how to record another release.
+/// pass, unless they break a Java program. The README beside the listings explains how to record
+/// another release.
+@Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleasedSurfaceIT {
     private static final Path LISTINGS =
@@ -31,43 +34,18 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES =
-            Map.of(
-                    "tocsin.reason.Description",
-                    "lets an Event carry its typed detail without exposing internal types",
-                    "tocsin.http.HttpSettings$Authorization$Signed",
-                    "the cloud identity of a storage, in its released HttpSettings",
-                    "tocsin.http.RequestSigner",
-                    "the component of Signed",
-                    "tocsin.http.RequestSigner$Session",
-                    "the result of RequestSigner",
-                    "tocsin.sns.SigV4",
-                    "lets storages use the AWS credentials that are private to its package",
-                    "tocsin.rules.QueryLanguage",
-                    "the language of a storage, in its released settings",
-                    "tocsin.rules.RuleGroupSpec$Extensions",
-                    "the keys of vmalert, in the released group",
-                    "tocsin.replica.MemoryMap",
-                    "the map of LoneReplication and the test kit; an internal package would form a"
-                            + " cycle");
-
-    /// Released defaults that gave wrong results, each with the entry that must replace it. The
-    /// upgrade guide lists them. Empty this when the release that corrects them is recorded.
-    private static final Map<String, String> CORRECTED_DEFAULTS =
-            Map.of(
-"""
-alertmanager = {"receivers":[{"name":"default"}],"route":{"group_by":["alertname"],"receiver":"default"}}\
-""",
-"""
-alertmanager = {"receivers":[{"name":"default"}],"route":{"receiver":"default"}}\
-""");
+    private static final Map<String, String> NEW_TYPES = Map.of();
 
     @TempDir static Path offline;
     private static Build build;
     private static Process probe;
 
+    /// As it was before a recording added to it.
+    private static Listing releasedApi;
+
     @BeforeAll
     static void startProbe() throws IOException {
+        releasedApi = Listing.read(LISTINGS.resolve("java-api.txt"));
         build = RELEASE.isEmpty() ? Build.current() : Build.packaged(Path.of(RELEASE));
         probe =
                 build.start(
@@ -164,7 +142,7 @@ alertmanager = {"receivers":[{"name":"default"}],"route":{"receiver":"default"}}
     @Test
     void everyNewPublicTypeHasAReason() throws Exception {
         var added = new TreeSet<>(probed("java-api.txt").sections());
-        added.removeAll(Listing.read(LISTINGS.resolve("java-api.txt")).sections());
+        added.removeAll(releasedApi.sections());
         if (RELEASE.isEmpty()) {
             assertThat(added)
                     .as("public types to move to an internal package, or to add to NEW_TYPES")
@@ -176,14 +154,27 @@ alertmanager = {"receivers":[{"name":"default"}],"route":{"receiver":"default"}}
     void releasedTypesGainNoAbstractMethods() throws Exception {
         String name = "java-abstract-methods.txt";
         Listing current = probed(name);
-        if (!RELEASE.isEmpty()) {
-            current.write(LISTINGS.resolve(name));
-        }
-        Listing api = Listing.read(LISTINGS.resolve("java-api.txt"));
-        current.sections().removeIf(type -> !api.entries(type).contains(JavaSurface.EXTENSIBLE));
+        current.sections()
+                .removeIf(type -> !releasedApi.entries(type).contains(JavaSurface.EXTENSIBLE));
         assertThat(current.missingFrom(Listing.read(LISTINGS.resolve(name))))
                 .as("abstract methods that existing implementations lack; give them a default")
                 .isEmpty();
+        if (!RELEASE.isEmpty()) {
+            probed(name).write(LISTINGS.resolve(name));
+        }
+    }
+
+    @Test
+    void releasedTypesKeepTheirShapes() throws Exception {
+        String name = "java-shapes.txt";
+        Path file = LISTINGS.resolve(name);
+        JavaShapes.assertUnchanged(Listing.read(file), probed(name));
+        if (!RELEASE.isEmpty()) {
+            probed(name).write(file);
+        }
+        assertThat(Listing.read(file).sections())
+                .as("types in %s", name)
+                .containsAll(releasedApi.sections());
     }
 
     private static Listing probed(String name) throws IOException, InterruptedException {
@@ -199,7 +190,7 @@ alertmanager = {"receivers":[{"name":"default"}],"route":{"receiver":"default"}}
 
     private static void assertRemains(String name, Listing observed) throws IOException {
         Path file = LISTINGS.resolve(name);
-        assertThat(Listing.read(file).missingFrom(observed, CORRECTED_DEFAULTS))
+        assertThat(Listing.read(file).missingFrom(observed))
                 .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {
