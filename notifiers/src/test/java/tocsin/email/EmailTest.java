@@ -288,13 +288,20 @@ final class EmailTest {
 
     @Test
     void requireTlsRejectsAServerWithoutStartTls() throws Exception {
-        mail.start();
-        Delivery delivery = notifier("{to: 'a@example.org', require_tls: true}").send(about());
-        assertThat(((TryLater) delivery).cause())
-                .isEqualTo(
-                        "'require_tls' is true (default) but \"127.0.0.1:"
-                                + mail.getSmtp().getPort()
-                                + "\" does not advertise the STARTTLS extension");
+        try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
+            String smarthost = "127.0.0.1:" + server.port();
+            Delivery delivery =
+                    notifier(
+                                    "{to: 'a@example.org', require_tls: true, smarthost: '%s'}"
+                                            .formatted(smarthost))
+                            .send(about());
+            assertThat(((TryLater) delivery).cause())
+                    .isEqualTo(
+                            "'require_tls' is true (default) but \""
+                                    + smarthost
+                                    + "\" does not advertise the STARTTLS extension");
+            assertThat(server.commands()).doesNotContain("DATA");
+        }
     }
 
     @Test
