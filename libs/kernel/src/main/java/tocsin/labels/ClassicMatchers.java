@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// Alertmanager's classic matcher grammar: legacy names, optional quotes and three escapes.
 final class ClassicMatchers {
@@ -58,7 +59,10 @@ final class ClassicMatchers {
                         .filter(each -> each.operator().equals(operator))
                         .findFirst()
                         .orElseThrow();
-        return Matcher.of(type, found.group(1), value(found.group(3)));
+        return Matcher.of(
+                type,
+                Objects.requireNonNull(found.group(1)),
+                value(Objects.requireNonNull(found.group(3))));
     }
 
     private static String value(String raw) {
