@@ -3,6 +3,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 
 /// Removes native libraries for other platforms from the given jars, which saves about 10 MB. The
 /// bundled runtime works on one platform anyway. Run by `tools/stage`.
@@ -24,10 +25,9 @@ final class StripNatives {
     }
 
     private static boolean isForeign(Path file, byte[] ours) throws IOException {
-        String name = file.toString();
-        return name.endsWith(".dll")
-                || name.endsWith(".dylib")
-                || (name.endsWith(".so") && !Arrays.equals(machine(file), ours));
+        String name = file.toString().toLowerCase(Locale.ROOT);
+        return name.matches(".*\\.(so|a|dll|dylib)")
+                && !(name.contains("/linux") && Arrays.equals(machine(file), ours));
     }
 
     private static byte[] machine(Path binary) throws IOException {

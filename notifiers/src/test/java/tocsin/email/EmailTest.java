@@ -291,9 +291,14 @@ final class EmailTest {
         try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
             String smarthost = "127.0.0.1:" + server.port();
             Delivery delivery =
-                    notifier(
-                                    "{to: 'a@example.org', require_tls: true, smarthost: '%s'}"
-                                            .formatted(smarthost))
+                    Fixtures.read(
+                                    new EmailKind(),
+                                    Map.of(
+                                            "smtp_smarthost",
+                                            smarthost,
+                                            "smtp_from",
+                                            "t@example.org"),
+                                    "{to: a@example.org, require_tls: true}")
                             .send(about());
             assertThat(((TryLater) delivery).cause())
                     .isEqualTo(

@@ -207,11 +207,6 @@ public final class Tracing implements AutoCloseable {
 
     private static final class Headers implements TextMapGetter<HttpFields> {
         @Override
-        public Iterable<String> keys(HttpFields fields) {
-            return fields.getFieldNamesCollection();
-        }
-
-        @Override
         public @Nullable String get(@Nullable HttpFields fields, String name) {
             return fields == null ? null : fields.get(name);
         }
