@@ -295,6 +295,7 @@ final class IncidentChecker {
                             && disturbances.lackedSamples(next.start());
             if (!(held || keptFiring)
                     || !resolved.isAfter(next.start())
+                    || precedesEvaluation(resolved, next)
                     || !pagesOf(next).isEmpty()) {
                 break;
             }
@@ -302,6 +303,13 @@ final class IncidentChecker {
             previousEnd = next.end();
         }
         return continued;
+    }
+
+    /// A resolution that comes while the first evaluation of an incident is still settling belongs
+    /// to the one before. So that incident needs a page of its own.
+    private boolean precedesEvaluation(Instant resolved, Incident incident) {
+        return incident.endsAfter(resolved)
+                && resolved.isBefore(incident.start().plus(settleAt(incident.start())));
     }
 
     private Instant holdEnd(Instant since) {

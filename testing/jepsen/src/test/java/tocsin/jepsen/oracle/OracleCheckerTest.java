@@ -153,6 +153,25 @@ final class OracleCheckerTest {
     }
 
     @Test
+    void aResolutionBelongsToNoIncidentThatHasNotBeenEvaluated() {
+        incident(THRESHOLD, 50, 98);
+        notified(THRESHOLD, 50, 55, 104);
+        incident(THRESHOLD, 100, 130);
+        assertThat(problems()).containsExactly("missed");
+        fault(SampleFault.CUT_OFF, 90, 150);
+        assertThat(problems()).containsExactly("missed");
+
+        incident(THRESHOLD, 150, 200);
+        notified(THRESHOLD, 150, 155, 205);
+        assertThat(problems()).as("once it is overtaken").isEmpty();
+
+        notifications.clear();
+        notified(THRESHOLD, 50, 55, 105);
+        notified(THRESHOLD, 150, 155, 205);
+        assertThat(problems()).as("after its evaluation").containsExactly("resolved early");
+    }
+
+    @Test
     void noFaultExcusesAnEarlyResolution() {
         fault(SampleFault.CUT_OFF, 110, 500);
         incident(THRESHOLD, 100, 200);
