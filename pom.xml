@@ -76,13 +76,14 @@
     <!-- Kafka's native codecs, whose fixes come sooner than its own releases. -->
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
-    <zstd.version>1.5.7-29</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <roaring.version>1.8.0</roaring.version>
     <aircompressor.version>3.17</aircompressor.version>
     <protobuf.version>4.37.1</protobuf.version>
     <prometheus.metrics.version>1.10.0</prometheus.metrics.version>
     <picocli.version>4.7.7</picocli.version>
     <nimbus.oidc.version>11.39.1</nimbus.oidc.version>
+    <!-- Only tests use it. Its newest version needs Jackson 3. -->
     <json.schema.version>1.5.9</json.schema.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -93,6 +94,7 @@
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <helm-java.version>0.0.21</helm-java.version>
+    <!-- Only tests use it. Version 8 needs Jackson 3. -->
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
     <greenmail.version>2.1.19</greenmail.version>
     <jmh.version>1.37</jmh.version>
@@ -106,9 +108,14 @@
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- The start-up cache costs more than the one real process of the quick tests would gain from it. -->
+    <test.no.aot>1</test.no.aot>
+    <!-- Simulations get the optimizing compiler in the tiers that run them for minutes. -->
+    <simulation.jit>-XX:TieredStopAtLevel=1</simulation.jit>
     <test.options/>
     <coverage.agent/>
-    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} ${test.options} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.jvm>
+    <!-- Without the two sizes, loading classes and compiling them would cause full collections. -->
+    <surefire.jvm>-XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} ${test.options} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -249,6 +256,12 @@
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version></plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>versions-maven-plugin</artifactId>
+          <version>2.19.1</version>
+          <configuration><ignoredVersions>(?i).*[.-](alpha|beta|rc|cr|m)[.-]?\d*.*</ignoredVersions></configuration>
+        </plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.0.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
@@ -352,6 +365,8 @@
       <properties>
         <groups>${extended.tags}</groups>
         <excludedGroups>soak</excludedGroups>
+        <test.no.aot/>
+        <simulation.jit/>
       </properties>
     </profile>
     <!-- Runs only the tests with fresh seeds, very large clusters or days of accelerated time. -->
@@ -360,6 +375,8 @@
       <properties>
         <groups>soak</groups>
         <excludedGroups/>
+        <test.no.aot/>
+        <simulation.jit/>
       </properties>
     </profile>
     <!-- Runs the tests of both tiers in one build. -->
@@ -367,6 +384,8 @@
       <id>all-tests</id>
       <properties>
         <excludedGroups>soak</excludedGroups>
+        <test.no.aot/>
+        <simulation.jit/>
       </properties>
     </profile>
     <!-- The linters: compiler warnings, Error Prone, NullAway, Enforcer, the formatter and the conventions. -->

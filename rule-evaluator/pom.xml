@@ -31,12 +31,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Most modules wait for these tests, which would leave a core idle. -->
-    <profile>
-      <id>all-tests</id>
-      <properties><forkCount>2</forkCount></properties>
-    </profile>
-  </profiles>
 </project>

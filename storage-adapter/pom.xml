@@ -12,6 +12,8 @@
 
   <properties>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
+    <!-- Most modules wait for these tests, which would leave a core idle. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -43,11 +45,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <!-- Most modules wait for these tests, which would leave a core idle. -->
-    <profile>
-      <id>all-tests</id>
-      <properties><forkCount>2</forkCount></properties>
-    </profile>
-  </profiles>
 </project>

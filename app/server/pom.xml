@@ -11,6 +11,11 @@
   </parent>
   <artifactId>server</artifactId>
 
+  <properties>
+    <!-- No other module can be built while these tests run. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
@@ -46,11 +51,6 @@
 
   <build>
     <plugins>
-      <!-- These tests mostly wait for members, and no other module can be built meanwhile. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>2</forkCount></configuration>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -102,4 +102,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- These tests mostly wait for members. -->
+    <profile>
+      <id>extended</id>
+      <properties><forkCount>4</forkCount></properties>
+    </profile>
+  </profiles>
 </project>

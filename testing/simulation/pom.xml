@@ -12,8 +12,7 @@
   <artifactId>simulation</artifactId>
 
   <properties>
-    <!-- These tests compute for long enough to gain from the optimizing compiler. -->
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <test.jit>${simulation.jit}</test.jit>
     <!-- SimThreads schedules virtual threads itself, and abandons those of a crashed member.
          Sampling exemplars would share a lock with a timer thread of the metrics library. -->
     <test.options>--add-opens=java.base/java.lang=ALL-UNNAMED -Dio.prometheus.metrics.exemplars_enabled=false -Djdk.trackAllThreads=false</test.options>

@@ -29,6 +29,7 @@ import java.util.random.RandomGenerator;
 
 /// Compares random rules over random samples with the plain fold. Without a fault, that is the fold
 /// over the samples that had arrived, and with one, over the complete samples.
+@Tag("long")
 class InvariantsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 12);
     private static final Duration TOLERANCE = Duration.ofMinutes(5);

@@ -2,6 +2,7 @@ package tocsin.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class RunbooksReferenceTest {
     }
 
     @Test
+    @Tag("long")
     void everyLinkOfTheShippedAlertsLeadsToItsSection(@TempDir Path folder) throws Exception {
         String rules = Files.readString(ROOT.resolve("deploy/monitoring/alerts.yml"));
         try (var site = new Installation(folder)) {

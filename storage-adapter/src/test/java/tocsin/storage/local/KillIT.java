@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 
 /// Kills a writing process at random moments, and checks that every acknowledged sample survives.
+@Tag("long")
 class KillIT {
     private static final long START = 1_767_225_600_000L;
     private static final int SERIES = 500;

@@ -105,6 +105,7 @@ class MainJobIT {
     }
 
     @Test
+    @Tag("long")
     void anAlertPostedToEveryMemberIsNotifiedOnceFiringAndOnceResolved() {
         cluster.members().forEach(member -> fire(member, "Disk"));
         until("notified as firing", () -> sink.notificationCount("Disk", "firing") >= 1);

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import jakarta.ws.rs.GET;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 
 /// Configures a secret in every field that takes one, with providers that echo their requests. No
 /// response, metric, log line or reload error may contain a secret.
+@Tag("long")
 class SecretsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String ALERT =

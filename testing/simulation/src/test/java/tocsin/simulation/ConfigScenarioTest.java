@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.server.configs.Change;
@@ -26,6 +27,7 @@ final class ConfigScenarioTest {
     private static final DocumentKey KEY = DocumentKey.alertmanager(Tenant.DEFAULT);
 
     @Test
+    @Tag("long")
     void nothingAcknowledgedIsLostAndNothingDeletedReturns() {
         var all = new ArrayList<Write>();
         for (long seed = 0; seed < SEEDS; seed++) {

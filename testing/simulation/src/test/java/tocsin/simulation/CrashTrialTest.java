@@ -17,6 +17,7 @@ import java.util.TreeSet;
 
 /// Kills a member before and after each of its steps, with a short and a long downtime.
 /// `-Dtocsin.crash.seeds=N` runs N seeds of about a minute each.
+@Tag("long")
 final class CrashTrialTest {
     private static final long SEEDS = Long.getLong("tocsin.crash.seeds", 1);
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -30,7 +31,6 @@ final class CrashTrialTest {
     }
 
     @Test
-    @Tag("long")
     void anyOfThreeMayDieAnywhere() {
         var seen = new TreeSet<String>();
         for (String victim : List.of("a", "b", "c")) {
@@ -41,7 +41,6 @@ final class CrashTrialTest {
     }
 
     @Test
-    @Tag("long")
     void allMayDieAtOnce() {
         steps(3, "a", true, LATE);
         steps(3, "b", true, SOON);

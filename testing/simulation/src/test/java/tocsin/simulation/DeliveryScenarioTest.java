@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.stream.LongStream;
 
 /// `-Dtocsin.delivery.seeds=N` runs more seeds.
+@Tag("long")
 final class DeliveryScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.delivery.seeds", 20);
 

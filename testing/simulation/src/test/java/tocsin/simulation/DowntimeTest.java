@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /// All members are down for minutes, in which inhibiting and inhibited incidents begin and end.
+@Tag("long")
 final class DowntimeTest {
     private static final Duration STEP = Duration.ofSeconds(15);
     private static final int STEPS = 56;
@@ -48,13 +49,13 @@ final class DowntimeTest {
     }
 
     /// A known limit: the target is sent first, and one that is older than `group_wait` does not
-    /// wait for its inhibitor. Which seeds show that changes with the order of events.
+    /// wait for its inhibitor. Which seeds show that changes with the order of events, so the
+    /// search starts at the last one that did.
     @Test
-    @Tag("long")
     void anInhibitorCanComeTooLateUnlessItsRuleIsFirst() {
         String targetFirst = RULES.formatted(TARGET, SOURCE);
         long pages =
-                LongStream.range(0, 200)
+                LongStream.range(102, 302)
                         .filter(seed -> pagedAfterwards(targetFirst, 1, seed).contains("HostDown"))
                         .findFirst()
                         .orElseThrow(() -> new AssertionError("no seed shows the limit"));

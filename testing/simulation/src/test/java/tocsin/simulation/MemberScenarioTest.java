@@ -19,13 +19,13 @@ final class MemberScenarioTest {
     /// Passes under every kind of fault.
     private static final long SEED = 0;
 
-    @ParameterizedTest
-    @EnumSource(names = {"NONE", "PARTITION"})
-    void receiversGetWhatThePlainFoldGives(Faults faults) {
-        assertPasses(SEED, faults);
+    @Test
+    void receiversGetWhatThePlainFoldGives() {
+        assertPasses(SEED, Faults.NONE);
     }
 
     @Test
+    @Tag("long")
     void aSeedRepeatsItsRunThroughCrashesAndLag() {
         Verdict first = assertPasses(SEED, Faults.CRASHES_AND_LAG);
 
@@ -34,7 +34,7 @@ final class MemberScenarioTest {
 
     @ParameterizedTest
     @EnumSource(
-            names = {"NONE", "PARTITION", "CRASHES_AND_LAG"},
+            names = {"NONE", "CRASHES_AND_LAG"},
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void noOtherFaultChangesThat(Faults faults) {
@@ -157,7 +157,7 @@ final class MemberScenarioTest {
                     ALL_DOWN        |61000044| an ended alert is in the outbox as it is judged
                     ALL_DOWN        | 172466 | a member starts before it has its peers' new statuses
                     """)
-    @Tag("long")
+    @Tag("soak")
     void regressionSeedsPass(Faults faults, long seed) {
         assertPasses(seed, faults);
     }
@@ -189,7 +189,7 @@ final class MemberScenarioTest {
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
                     ALL_DOWN        | 192013 | 45 | an alert ends while it is being notified
                     """)
-    @Tag("long")
+    @Tag("soak")
     void regressionSeedsPassAtTheSettleCap(Faults faults, long seed, int cap) {
         assertPassesAtCap(seed, faults, cap);
     }

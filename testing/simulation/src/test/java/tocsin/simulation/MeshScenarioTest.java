@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
 
+@Tag("long")
 final class MeshScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.seeds", 150);
 

@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 /// An exporter's timestamps are always old, while a fault elsewhere makes members evaluate the
 /// past. One of its hosts is always in a spike that is shorter than `for`, and one has real
 /// incidents.
+@Tag("long")
 final class OldTimestampsTest {
     /// In steps. A host has one spike in each period, and `for` is twice as long.
     private static final int PERIOD = 16;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// property `tocsin.oncall.seeds` runs more seeds.
 @ParameterizedClass
 @MethodSource("seeds")
+@Tag("long")
 final class OnCallOnMembersTest {
     private static final String CALLBACK = "https://tocsin.example/api/tocsin/v1/twilio";
     private static final String ROUTES =

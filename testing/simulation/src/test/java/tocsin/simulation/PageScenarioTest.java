@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /// `-Dtocsin.page.seeds=N` runs more.
+@Tag("long")
 final class PageScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.page.seeds", 60);
 
@@ -24,7 +25,6 @@ final class PageScenarioTest {
     }
 
     @Test
-    @Tag("long")
     void furtherSeedsPass() {
         assertPass(SHORT_RUN, SEEDS);
     }

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 
 /// A member is cut off for longer than the lookback, and returns with old state and without recent
 /// samples. Rules and routes are so fast that something happens in every second of its return.
+@Tag("long")
 final class RejoinTest {
     private static final Duration STEP = Duration.ofSeconds(2);
     private static final int STEPS = 56;

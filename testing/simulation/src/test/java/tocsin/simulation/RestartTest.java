@@ -3,6 +3,7 @@ package tocsin.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// When a member begins to accept samples.
+@Tag("long")
 final class RestartTest {
     private static final Duration STEP = Duration.ofMillis(10);
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 
+@Tag("long")
 final class RuleScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.rules.seeds", 5);
 
@@ -33,7 +34,6 @@ final class RuleScenarioTest {
     }
 
     @Test
-    @Tag("long")
     void plannedMovesMissNoEvaluation() {
         // A group waits up to five seconds for its inputs, and is evaluated then.
         assertThat(run(Trouble.PLANNED))
@@ -41,14 +41,12 @@ final class RuleScenarioTest {
     }
 
     @Test
-    @Tag("long")
     void slowEvaluationsThatOverlapReloadsMissNothing() {
         assertThat(run(Trouble.SLOW))
                 .anyMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(6)) > 0);
     }
 
     @Test
-    @Tag("long")
     void theGroupsOfADeadMemberFailOverWithinSeconds() {
         assertThat(run(Trouble.CRASHES))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(15)) < 0);
@@ -58,7 +56,6 @@ final class RuleScenarioTest {
     /// its alert state, stale markers after a group returns, and a pause during an evaluation.
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, 8, 9, 12, 18, 21, 23, 45, 84, 277, 368})
-    @Tag("long")
     void regressionSeedsPass(long seed) {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }
@@ -66,7 +63,6 @@ final class RuleScenarioTest {
     /// In both seeds a new owner receives a group's progress without its alert state.
     @ParameterizedTest
     @ValueSource(longs = {205, 316})
-    @Tag("long")
     void nothingIsMissingWhateverBreaks(long seed) {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }

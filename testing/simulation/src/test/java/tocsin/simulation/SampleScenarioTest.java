@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 
+@Tag("long")
 final class SampleScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.seeds", 6);
 
@@ -27,7 +28,6 @@ final class SampleScenarioTest {
     }
 
     @Test
-    @Tag("long")
     void seedsThatOnceFailedPass() {
         for (long seed : ONCE_DIVERGED) {
             assertThat(SampleScenario.run(seed).problems()).as("seed %d", seed).isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
@@ -21,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /// `evaluation.per_source` on three whole members.
+@Tag("long")
 final class SourcesOnMembersTest {
     private static final Duration SCRAPE = Duration.ofSeconds(15);
     private static final String SETTINGS =

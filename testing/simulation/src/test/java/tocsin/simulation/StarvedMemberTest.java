@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// A member that is starved of CPU runs in short bursts, and its peers drop it now and then.
+@Tag("long")
 final class StarvedMemberTest {
     private static final int SEEDS = Integer.getInteger("tocsin.starved.seeds", 4);
     private static final Duration STARVATION = Duration.ofMinutes(4);

@@ -110,6 +110,7 @@ final class SwimMeshTest {
     }
 
     @Test
+    @Tag("long")
     void cpuStarvationCausesNoFalseDeaths() {
         formed(List.of("a", "b", "c", "d", "e"));
         var random = new Random(5);
@@ -160,6 +161,7 @@ final class SwimMeshTest {
     }
 
     @Test
+    @Tag("long")
     void membershipConvergesAfterRandomFaults() {
         List<String> problems =
                 LongStream.range(0, SEEDS)

@@ -3,6 +3,7 @@ package tocsin.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 /// The tenant `shop` does one harmful thing after another on three members without limits, while
 /// the bank's canaries stay on time. Virtual time has no CPU and no HTTP, which the server's
 /// `TeamFairnessTest` adds.
+@Tag("long")
 final class TeamCanariesTest {
     private static final Tenant SHOP = new Tenant("shop");
     private static final Tenant BANK = new Tenant("bank");

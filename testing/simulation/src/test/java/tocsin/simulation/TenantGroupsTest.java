@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
@@ -24,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /// Tenants that use the server's routes, on three whole members.
+@Tag("long")
 final class TenantGroupsTest {
     private static final String ROUTES =
             """

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Members with an included file that sends Block Kit messages and mail with OAuth 2.
+@Tag("long")
 final class MessageActionsTest {
     private static final String SECRET = "signing-secret";
     private static final String ACKS = "/api/tocsin/v1/acks";
@@ -201,7 +202,6 @@ receivers:
     }
 
     @Test
-    @Tag("long")
     void messagesKeepWorkingAfterTheirSenderStops() throws Throwable {
         var members = new ArrayList<>(site.cluster("a", "b", "c"));
         members.getFirst()

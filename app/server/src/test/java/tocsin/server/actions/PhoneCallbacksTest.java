@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Whole members that page Ana through mocks.
+@Tag("long")
 final class PhoneCallbacksTest {
     private static final String ACKS = "/api/tocsin/v1/acks";
     private static final String ANA = "+15555550101";

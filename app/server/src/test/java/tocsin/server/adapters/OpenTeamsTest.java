@@ -2,6 +2,7 @@ package tocsin.server.adapters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ final class OpenTeamsTest {
     }
 
     @Test
+    @Tag("long")
     void onlyTeamsCauseTheWarning() throws Exception {
         assertThat(statusPage("scopes: {label: namespace}", "{}")).contains(WARNING);
         assertThat(statusPage("{}", "{}")).doesNotContain(WARNING);

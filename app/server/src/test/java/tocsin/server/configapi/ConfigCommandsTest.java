@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The subcommands for stored configuration, against a whole member.
+@Tag("long")
 class ConfigCommandsTest {
     @TempDir static Path root;
     private static ProxiedCluster cluster;

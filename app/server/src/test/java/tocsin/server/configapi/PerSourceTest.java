@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// What the tools of a member say about rules that run for each source.
+@Tag("long")
 class PerSourceTest {
     private static final String SHARE =
             "pool{state=\"busy\"} / ignoring(state) sum by (job) (pool)";

@@ -8,12 +8,14 @@ import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 
+@Tag("long")
 final class TenantOnCallTest {
     private static final String PATH = "/api/tocsin/v1/config/on-call";
     private static final String SCHEDULES = "/api/tocsin/v1/schedules";

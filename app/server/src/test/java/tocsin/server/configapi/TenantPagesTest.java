@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /// What a tenant or its clients ordinarily do loses no page.
+@Tag("long")
 class TenantPagesTest {
     @TempDir private static Path folder;
     private static ProxiedCluster cluster;

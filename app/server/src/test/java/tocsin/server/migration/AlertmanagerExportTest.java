@@ -6,6 +6,7 @@ import static tocsin.testkit.Await.eventually;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class AlertmanagerExportTest {
     }
 
     @Test
+    @Tag("long")
     void itRefusesWhatCouldLoseState() throws Throwable {
         assertThat(export()).startsWith("1 ").contains("not a data directory");
         try (var site = new Installation(root)) {
@@ -76,6 +78,7 @@ class AlertmanagerExportTest {
     }
 
     @Test
+    @Tag("long")
     void uploadedConfigurationIsListedWithoutItsContent() throws Throwable {
         try (var site = new Installation(root)) {
             Endpoint member = site.tocsin("data", "--web.enable-config-api");
@@ -101,6 +104,7 @@ class AlertmanagerExportTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondSwitchKeepsNothingThatAlertmanagerHasDropped() throws Throwable {
         try (var site = new Installation(root)) {
             Endpoint member = site.tocsin("data");

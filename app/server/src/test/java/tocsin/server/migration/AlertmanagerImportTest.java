@@ -3,6 +3,7 @@ package tocsin.server.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,6 +135,7 @@ class AlertmanagerImportTest {
     }
 
     @Test
+    @Tag("long")
     void aDamagedFileStopsTheFirstStart() throws IOException {
         Files.write(Files.createDirectory(root.resolve("data")).resolve("nflog"), new byte[100]);
         try (var site = new Installation(root)) {

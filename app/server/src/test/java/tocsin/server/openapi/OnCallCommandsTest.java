@@ -3,6 +3,7 @@ package tocsin.server.openapi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+@Tag("long")
 final class OnCallCommandsTest {
     @AutoClose private final ExampleMember member = new ExampleMember();
     @TempDir private Path folder;

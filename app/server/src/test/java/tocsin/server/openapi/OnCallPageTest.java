@@ -2,6 +2,7 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+@Tag("long")
 final class OnCallPageTest {
     private static final String FORM = "schedule=beta/b-routes/db&";
 

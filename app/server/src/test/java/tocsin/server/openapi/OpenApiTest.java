@@ -8,12 +8,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Maps;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +24,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
-/// Compares the OpenAPI description with the routes in the code and a member's responses.
+/// Compares the OpenAPI description with a member's responses.
+@Tag("long")
 class OpenApiTest {
-    private static final String SOURCES = "app/http-api/src/main/resources/tocsin/server/openapi";
     private static final ApiDescription API = ApiDescription.load();
     private static final JsonSchemaFactory SCHEMAS =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
@@ -47,42 +45,6 @@ class OpenApiTest {
 
     static List<Operation> operations() {
         return API.operations();
-    }
-
-    @Test
-    void theDescriptionHasExactlyTheRoutesOfTheCode() {
-        Map<String, List<String>> declared = DeclaredRoutes.find();
-
-        assertThat(operations())
-                .map(Operation::toString)
-                .as(
-                        """
-                        Describe each route under `paths` in its API's file in %s:
-
-                          /api/tocsin/v1/things:
-                            get:
-                              summary: List things
-                              responses:
-                                "200": {description: OK, content: {application/json: {schema: ...}}}
-                                default: {$ref: "#/components/responses/TocsinError"}
-
-                        index.yml explains the rest. Then run ApiReferenceTest with -Dtocsin.update=true.
-                        """,
-                        SOURCES)
-                .containsExactlyInAnyOrderElementsOf(declared.keySet());
-        assertThat(operations()).map(Operation::id).doesNotHaveDuplicates();
-        for (Operation operation : operations()) {
-            assertThat(operation.node().path("parameters").findValuesAsText("name"))
-                    .as("`parameters` of %s in %s", operation, SOURCES)
-                    .containsAll(declared.get(operation.toString()));
-        }
-    }
-
-    @Test
-    void everyRouteDeclaresHowItTreatsScopes() {
-        assertThat(Maps.filterValues(DeclaredRoutes.scoping(), Optional::isEmpty).keySet())
-                .as("Annotate these routes with @Scoped")
-                .isEmpty();
     }
 
     @ParameterizedTest
@@ -114,7 +76,7 @@ class OpenApiTest {
         assertThat(response.statusCode())
                 .as(
                         "%s: fix its examples, x-role or x-example-status in %s. Body: %.300s",
-                        operation, SOURCES, response.body())
+                        operation, DeclaredRoutesTest.SOURCES, response.body())
                 .isEqualTo(operation.node().path("x-example-status").asInt(first));
         check(operation, response);
     }
@@ -288,7 +250,9 @@ class OpenApiTest {
                                 responses.has(status) || response.statusCode() < 400
                                         ? status
                                         : "default"));
-        assertThat(described.isObject()).as("Describe %s in %s", what, SOURCES).isTrue();
+        assertThat(described.isObject())
+                .as("Describe %s in %s", what, DeclaredRoutesTest.SOURCES)
+                .isTrue();
         if (response.body().isEmpty()) {
             return;
         }
@@ -312,7 +276,7 @@ class OpenApiTest {
                 .set("schemas", API.document().at("/components/schemas").deepCopy());
         forbidOtherFields(strict);
         assertThat(SCHEMAS.getSchema(strict).validate(value))
-                .as("Update the schema of %s in %s", what, SOURCES)
+                .as("Update the schema of %s in %s", what, DeclaredRoutesTest.SOURCES)
                 .isEmpty();
     }
 

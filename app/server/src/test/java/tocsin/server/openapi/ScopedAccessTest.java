@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /// What a team can do within its scope. [TeamIsolationTest] covers what it cannot do outside.
+@Tag("long")
 final class ScopedAccessTest {
     private static final String API = "/api/tocsin/v1";
     private static final String RECURRING = API + "/recurring-silences";

@@ -6,6 +6,7 @@ import static tocsin.testkit.Await.eventually;
 
 import com.sun.net.httpserver.HttpServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+@Tag("long")
 final class TeamCalendarsTest {
     private static final String TOKEN = "0123456789abcdef";
     private static final String EXPORT = "/api/tocsin/v1/schedules/beta/b-routes/db/calendar.ics";

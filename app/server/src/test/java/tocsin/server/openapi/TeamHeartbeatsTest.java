@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tocsin.server.openapi.TwoTeams.succeeded;
 import static tocsin.testkit.Await.eventually;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
 
+@Tag("long")
 final class TeamHeartbeatsTest {
     private static final String ALL = "/api/tocsin/v1/heartbeats";
     private static final String PING = ALL + "/beta/b-routes/nightly%20job/ping";

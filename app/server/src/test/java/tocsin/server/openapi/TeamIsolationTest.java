@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// First B sends only what it would know by itself, and no response may contain a name, an ID or a
 /// text of A. Then B also sends A's names and IDs, which a response may repeat. It still may not
 /// contain A's texts, and its status must be that for made-up names. Nothing of A may change.
+@Tag("long")
 final class TeamIsolationTest {
     private static final String API = "/api/tocsin/v1";
     private static final String GROUPS = "/mimir/prometheus/config/v1/rules";

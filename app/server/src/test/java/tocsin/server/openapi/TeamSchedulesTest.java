@@ -2,6 +2,7 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+@Tag("long")
 final class TeamSchedulesTest {
     private static final String ALL = "/api/tocsin/v1/schedules";
 

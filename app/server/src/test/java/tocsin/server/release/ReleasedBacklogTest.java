@@ -7,7 +7,6 @@ import static tocsin.server.release.BacklogFixtureGenerator.STALL;
 import static tocsin.server.release.DataFixture.INTERVAL;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -36,7 +35,6 @@ import java.util.Map;
 /// Times are seconds from the fixture's origin. Those that an evaluation set are rounded down to
 /// the group's interval. The first tests decode the released bytes themselves, so they show what
 /// the fixture has even when this version keeps other state.
-@Tag("long")
 @ParameterizedClass
 @EnumSource(BacklogSource.class)
 final class ReleasedBacklogTest {

@@ -34,7 +34,6 @@ import java.util.UUID;
 
 /// The stored configuration, the teams' files and the shadow report that [BacklogFixtureGenerator]
 /// left.
-@Tag("long")
 final class ReleasedConfigurationTest {
     private static final String CONFIG = "/api/tocsin/v1/config";
     private static final String TEAMS =
@@ -50,6 +49,7 @@ final class ReleasedConfigurationTest {
     /// Runs on the system clock, so it leaves out the deleted group, which expires.
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void isInForceWithItsVersionsAfterAStart(BacklogSource source) throws Exception {
         DataFixture fixture = DataFixture.extract(source, folder);
         // A backup has no configuration files, and so no copies of them.

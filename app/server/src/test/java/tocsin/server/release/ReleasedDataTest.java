@@ -81,7 +81,6 @@ import java.util.stream.Stream;
 /// The data directories and backups of every release open with all that [DataFixtureGenerator] put
 /// into them. Components run on a clock set to the moment the release stopped, so nothing has
 /// expired. [ReleasedAdditionsTest] covers the kinds of data that 0.1.0 did not have.
-@Tag("long")
 final class ReleasedDataTest {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final Labels DISK_FULL = posted("DiskFull");
@@ -416,6 +415,7 @@ final class ReleasedDataTest {
     /// Runs on the system clock, so it asserts only what does not expire.
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void aMemberStartsAndOpensEveryMap(Source from) throws Exception {
         extract(from);
         try (var member = new InProcessMember()) {

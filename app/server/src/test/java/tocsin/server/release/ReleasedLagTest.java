@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static tocsin.server.release.LagFixtureGenerator.LOADS;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -41,7 +40,6 @@ import java.util.Set;
 /// What 0.4.0 knew of lagging senders and of the incidents that they hid is read and acted on.
 /// [LagFixtureGenerator] has the story of each alert. Times are seconds from the fixture's origin,
 /// rounded down to the group's interval.
-@Tag("long")
 @ParameterizedClass
 @EnumSource(Form.class)
 final class ReleasedLagTest {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -50,7 +49,6 @@ import java.util.Set;
 
 /// The schedules, heartbeats, receipts and escalations that 0.4.0 left are read and continued.
 /// [OnCallFixtureGenerator] has their story. Times are seconds from the fixture's origin.
-@Tag("long")
 @ParameterizedClass
 @EnumSource(Form.class)
 final class ReleasedOnCallTest {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The editor's check of a group on logs, against a mock that rejects every query.
+@Tag("long")
 class LogRuleEditorTest {
     @Test
     void aCheckAsksTheStorageOnceAndWithinTheTeam(@TempDir Path root) throws Exception {

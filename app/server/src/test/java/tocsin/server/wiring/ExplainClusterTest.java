@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Explain, history, noise and replay over HTTP, on two complete members.
+@Tag("long")
 class ExplainClusterTest {
     private static final String API = "/api/tocsin/v1";
     private static final ObjectMapper JSON = new ObjectMapper();

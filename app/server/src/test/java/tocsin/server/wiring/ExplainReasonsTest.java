@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// Reasons that are planted on one complete member get their own verdict on both.
+@Tag("long")
 class ExplainReasonsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<Runnable> stops = new ArrayList<>();

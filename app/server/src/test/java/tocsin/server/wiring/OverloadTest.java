@@ -6,6 +6,7 @@ import static tocsin.testkit.Await.eventually;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// One member with small memory limits.
+@Tag("long")
 final class OverloadTest {
     private static final String ADDRESS = "127.0.0.1:" + FreePort.find();
     private static final HttpClient CLIENT =

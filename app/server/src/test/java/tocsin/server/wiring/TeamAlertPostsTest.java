@@ -7,6 +7,7 @@ import static tocsin.testkit.Await.eventually;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// The settings of a team that apply when its alerts are posted.
+@Tag("long")
 final class TeamAlertPostsTest {
     @TempDir private Path folder;
     @AutoClose private final HttpClient client = HttpClient.newHttpClient();

@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class TelemetryTest {
     }
 
     @Test
+    @Tag("long")
     void alertsAreTracedRecordedAndCounted() throws Exception {
         Path events = folder.resolve("events.jsonl");
         try (var member = start(configure("compression: gzip"))) {

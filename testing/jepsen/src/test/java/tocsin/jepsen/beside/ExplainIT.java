@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs explain, history, noise and replay as real commands against a real member.
+@Tag("long")
 class ExplainIT {
     private static final String CONFIG =
             """

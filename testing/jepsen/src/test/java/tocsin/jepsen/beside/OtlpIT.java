@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /// Posts OpenTelemetry metrics to a real member, and checks queries and partial success responses.
+@Tag("long")
 class OtlpIT {
     private static final long NOW = System.currentTimeMillis();
     private static final String PATH = "/api/v1/otlp/v1/metrics";
