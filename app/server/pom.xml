@@ -104,10 +104,13 @@
   </build>
 
   <profiles>
-    <!-- These tests mostly wait for members. -->
+    <!-- These tests mostly wait for members. In this order, the last ones are short. -->
     <profile>
       <id>extended</id>
-      <properties><forkCount>4</forkCount></properties>
+      <properties>
+        <forkCount>4</forkCount>
+        <surefire.runOrder>alphabetical</surefire.runOrder>
+      </properties>
     </profile>
   </profiles>
 </project>

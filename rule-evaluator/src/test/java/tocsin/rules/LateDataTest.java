@@ -22,7 +22,7 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/// Settling, holding and rewinding, case by case. [InvariantsTest] combines them at random.
+/// Settling, holding and rewinding, case by case. `InvariantsTest` combines them at random.
 class LateDataTest {
     private static final Labels LOAD = Labels.of("__name__", "load", "host", "a");
     private static final Labels REQUESTS = Labels.of("__name__", "requests", "host", "a");

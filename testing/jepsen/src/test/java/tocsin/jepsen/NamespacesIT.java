@@ -29,6 +29,7 @@ final class NamespacesIT {
 
     /// The schedule has all three faults, some in pairs.
     @Test
+    @Tag("soak")
     void changesLatePacketsAndALostStorageLoseNothing(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
         run(folder, Fault.DELAY, Fault.STORAGE_DOWN, Fault.ROLLING_CHANGE);

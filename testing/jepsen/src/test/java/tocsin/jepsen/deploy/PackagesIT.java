@@ -71,6 +71,7 @@ class PackagesIT {
     }
 
     @Test
+    @Tag("soak")
     void theDebianPackageInstallsRunsAndKeepsItsData() {
         shell("dpkg -i *.deb; echo '# edited' >>/etc/default/tocsin; dpkg -i *.deb");
         assertThat(shell("cat /etc/default/tocsin")).endsWith("# edited");

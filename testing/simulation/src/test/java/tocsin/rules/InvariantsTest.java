@@ -29,6 +29,8 @@ import java.util.random.RandomGenerator;
 
 /// Compares random rules over random samples with the plain fold. Without a fault, that is the fold
 /// over the samples that had arrived, and with one, over the complete samples.
+///
+/// It uses the test fixtures of `rule-evaluator`, and runs here so that no module waits for it.
 @Tag("long")
 class InvariantsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 12);
