@@ -12,8 +12,6 @@
 
   <properties>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
-    <!-- Most modules wait for these tests, which would leave a core idle. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -37,6 +35,11 @@
 
   <build>
     <plugins>
+      <!-- Most modules wait for these tests, which would leave a core idle. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
