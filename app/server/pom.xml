@@ -11,11 +11,6 @@
   </parent>
   <artifactId>server</artifactId>
 
-  <properties>
-    <!-- No other module can be built while these tests run. -->
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
@@ -51,6 +46,11 @@
 
   <build>
     <plugins>
+      <!-- These tests mostly wait for members, and no other module can be built meanwhile. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -102,15 +102,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- These tests mostly wait for members. In this order, the last ones are short. -->
-    <profile>
-      <id>extended</id>
-      <properties>
-        <forkCount>4</forkCount>
-        <surefire.runOrder>alphabetical</surefire.runOrder>
-      </properties>
-    </profile>
-  </profiles>
 </project>
