@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Checks the invariants of `docs/reference/delivery.md` from the receivers' side: safety at every
+/// Checks the invariants of `docs/internals/delivery.md` from the receivers' side: safety at every
 /// request, and completeness at the end.
 final class DeliveryInvariants {
     /// How long members may disagree after a cluster fault has ended.

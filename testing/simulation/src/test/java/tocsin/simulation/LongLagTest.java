@@ -97,7 +97,7 @@ final class LongLagTest {
         IntStream.range(0, PODS).forEach(this::assertPagedOnce);
     }
 
-    /// A fault, which RELIABILITY.md lists.
+    /// A fault, which rare-faults.md lists.
     @Test
     @Tag("long")
     void aDowntimeInALagCanDateAnIncidentOneEvaluationLate() {

@@ -203,7 +203,7 @@ final class MemberScenarioTest {
         seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
     }
 
-    /// These are faults, which RELIABILITY.md lists. A fixed one becomes a regression seed.
+    /// These are faults, which rare-faults.md lists. A fixed one becomes a regression seed.
     @ParameterizedTest(name = "{0} {1}: {3}")
     @CsvSource({
         "SLOW_LAG, 76000334, LATE_RESOLUTION, an extra page of an inhibited alert stays open",

@@ -192,7 +192,7 @@ final class LargeRequestTest {
         assertCanaryIsDelivered();
     }
 
-    /// As documented in capacity.md.
+    /// As documented in limits.md.
     private static int limit(Operation operation) {
         if (operation.path().equals("/api/v2/alerts")
                 || operation.path().equals("/api/v2/silences")) {

@@ -383,7 +383,9 @@ class ExplainReasonsTest {
     void theManualListsEveryCode() throws IOException {
         String manual =
                 Files.readString(
-                        Path.of(System.getProperty("tocsin.root"), "docs/guides/explain.md"));
+                        Path.of(
+                                System.getProperty("tocsin.root"),
+                                "docs/reference/explain-codes.md"));
         assertThat(Reason.values())
                 .allSatisfy(reason -> assertThat(manual).contains("| `" + reason.code() + "` |"));
     }

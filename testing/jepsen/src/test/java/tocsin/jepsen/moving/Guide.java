@@ -43,6 +43,8 @@ final class Guide implements AutoCloseable {
     private static String text() throws IOException {
         return Files.readString(GUIDES.resolve("migration.md"))
                 + "\n## \n"
+                + Files.readString(GUIDES.resolve("rollback.md"))
+                + "\n## \n"
                 + Files.readString(GUIDES.resolve("moving-rules.md"));
     }
 

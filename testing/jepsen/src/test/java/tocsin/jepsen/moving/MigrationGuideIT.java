@@ -83,7 +83,9 @@ final class MigrationGuideIT {
                     guide,
                     Guide.printed("tocsin export --storage.path=data --force")
                             .replace("/var/lib/alertmanager", "old"));
-            run(guide, Guide.block("Rollback", "sh").replace("/var/lib/alertmanager", "data"));
+            run(
+                    guide,
+                    Guide.block("Export the state", "sh").replace("/var/lib/alertmanager", "data"));
             guide.alertmanager(old, folder.resolve("old"));
             assertThat(Http.get(atOld("/api/v2/silences")).body()).contains(silence);
             fire(atOld(""), "Before", "Muted", "During");
