@@ -97,8 +97,22 @@ final class CalendarRanges {
 
     static Range times(String start, String end) {
         var range = new Range(minute(start), minute(end));
-        check(range.begin() < range.end(), "start time cannot be equal or greater than end time");
+        check(
+                range.begin() < range.end(),
+                "start time cannot be equal or greater than end time" + advice(start, end));
         return range;
+    }
+
+    /// How to write a range that reaches midnight.
+    private static String advice(String start, String end) {
+        if (start.equals("24:00")) {
+            return "; a day starts at 00:00";
+        }
+        if (end.equals("00:00")) {
+            return "; a day ends at 24:00";
+        }
+        return "; to cross midnight, write two ranges: [{start_time: '%s', end_time: '24:00'}, {start_time: '00:00', end_time: '%s'}]"
+                .formatted(start, end);
     }
 
     private static int minute(String text) {

@@ -39,7 +39,12 @@ import java.util.regex.Pattern;
 
 /// Reads `on_call` and the escalation steps of one file: `tocsin.yml`, or the routes of a team.
 final class OnCallReader {
-    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} _.@'-]{0,99}");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N} _.@'-]*");
+    private static final int MAX_NAME = 100;
+
+    /// As in Opsgenie, so that its senders can keep their URLs.
+    private static final int MAX_HEARTBEAT_NAME = 200;
+
     private static final int MAX_STEPS = 10;
     private static final int MAX_ROTATIONS = 100;
     private static final int MAX_ENTRIES = 10_000;
@@ -81,11 +86,17 @@ final class OnCallReader {
     private OnCallReader read(Fields top) {
         top.fields("on_call")
                 .ifPresent(section -> {
-                    people = Map.copyOf(named(section, "people", "", this::person));
+                    people = Map.copyOf(named(section, "people", "", MAX_NAME, this::person));
                     section.fields("people").ifPresent(this::checkNames);
-                    schedules = named(section, "schedules", prefix, this::schedule);
+                    schedules = named(section, "schedules", prefix, MAX_NAME, this::schedule);
                     scheduleNames = section.fields("schedules").map(Fields::keys).orElse(Set.of());
-                    heartbeats = named(section, "heartbeats", prefix, this::heartbeat);
+                    heartbeats =
+                            named(
+                                    section,
+                                    "heartbeats",
+                                    prefix,
+                                    MAX_HEARTBEAT_NAME,
+                                    this::heartbeat);
                     section.done("on_call");
                 });
         return this;
@@ -110,15 +121,22 @@ final class OnCallReader {
     }
 
     private static <T> Map<String, T> named(
-            Fields section, String key, String prefix, BiFunction<String, Fields, T> reader) {
+            Fields section,
+            String key,
+            String prefix,
+            int maxName,
+            BiFunction<String, Fields, T> reader) {
         var all = new LinkedHashMap<String, T>();
         section.fields(key)
                 .ifPresent(entries -> {
                     for (String name : entries.keys()) {
-                        if (!NAME.matcher(name).matches()) {
+                        if (name.codePointCount(0, name.length()) > maxName
+                                || !NAME.matcher(name).matches()) {
                             entries.problem(
                                     name,
-                                    "expected a name of up to 100 letters, digits, spaces and _.@'-"
+                                    "expected a name of up to "
+                                            + maxName
+                                            + " letters, digits, spaces and _.@'-"
                                             + " that starts with a letter or digit");
                         }
                         entries.fields(name)
@@ -272,9 +290,17 @@ final class OnCallReader {
         var feed =
                 new CalendarFeed(
                         url.orElse(Secret.of("")),
-                        http.read(fields, "http_config", HttpSettings.DEFAULT));
+                        http.read(fields, "http_config", HttpSettings.DEFAULT),
+                        fields.parsed("user_agent", OnCallReader::userAgent));
         fields.done("a calendar");
         return new Schedule.Calendar(feed, refresh, List.of());
+    }
+
+    private static String userAgent(String text) {
+        if (!text.matches("[!-~][ -~]{0,499}")) {
+            throw new IllegalArgumentException("expected one line of 1 to 500 ASCII characters");
+        }
+        return text;
     }
 
     private Schedule.Reporting reporting(Fields schedule) {
@@ -337,7 +363,9 @@ final class OnCallReader {
                         + text
                         + "\"";
         try {
-            LocalDateTime time = LocalDateTime.parse(text);
+            LocalDateTime time =
+                    LocalDateTime.parse(
+                            text.strip().replaceFirst(" +", "T").replaceFirst("T(\\d:)", "T0$1"));
             if (time.getYear() < 1970 || time.getYear() > 9999) {
                 throw new IllegalArgumentException(expected);
             }

@@ -15,6 +15,7 @@ import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -102,5 +103,36 @@ final class OnCallReaderTest {
                                         + "      notices: {changes: true, labels: {team: db}}"));
         assertThat(config.schedules().get("db").reporting())
                 .isEqualTo(new Schedule.Reporting(true, true, Labels.of(Map.of("team", "db"))));
+    }
+
+    @Test
+    void aStartMayHaveASpace() {
+        var expected = read(FILE).schedules();
+        for (String start : List.of("2027-03-22 09:00", "2027-03-22 9:00", "2027-03-22 09:00:00")) {
+            assertThat(read(FILE.replace("'2027-03-22T09:00'", start)).schedules())
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void aNightShiftGetsAdvice() {
+        read(
+                FILE.replace(
+                        "1w",
+                        "1w, time_intervals: [{times: [{start_time: '18:00', end_time:"
+                                + " '09:00'}]}]"));
+
+        assertThat(problems.report())
+                .contains(
+                        "[{start_time: '18:00', end_time: '24:00'}, {start_time: '00:00', end_time:"
+                                + " '09:00'}]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200,true", "201,false"})
+    void aHeartbeatsNameMayBeAsLongAsInOpsgenie(int length, boolean valid) {
+        read("on_call: {heartbeats: {" + "a".repeat(length) + ": {timeout: 1h}}}");
+
+        assertThat(problems.isEmpty()).isEqualTo(valid);
     }
 }

@@ -6,9 +6,11 @@ import tocsin.oncall.internal.Schedule;
 import tocsin.url.WebUrl;
 
 import java.net.URI;
+import java.util.Optional;
 
 /// Where the calendar of a schedule is downloaded.
-public record CalendarFeed(Secret url, HttpSettings http) implements Schedule.Feed {
+public record CalendarFeed(Secret url, HttpSettings http, Optional<String> userAgent)
+        implements Schedule.Feed {
     @Override
     public int fingerprint() {
         return url.hashCode();

@@ -352,7 +352,9 @@ public final class HttpSender {
     private List<HttpField> headers(Request request, URI url, boolean trusted)
             throws IOException, InterruptedException {
         var fields = new ArrayList<HttpField>();
-        fields.add(header("User-Agent", network.rules().userAgent()));
+        if (!request.headers().containsKey("User-Agent")) {
+            fields.add(header("User-Agent", network.rules().userAgent()));
+        }
         if (network.isForTeams()) {
             fields.add(header(TenantHeader.TEAM_RECEIVER, "true"));
         }

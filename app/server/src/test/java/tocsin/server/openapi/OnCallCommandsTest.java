@@ -48,7 +48,7 @@ final class OnCallCommandsTest {
         String id =
                 run(
                         "on-call override database --add=ana --start=2090-01-01T00:00:00Z"
-                                + " --end=2090-02-01T00:00:00Z -c Trip");
+                                + " --end=31d -c Trip");
         assertThat(run("on-call overrides database"))
                 .contains(id + " ana 2090-01-01T00:00:00Z 2090-02-01T00:00:00Z editor Trip");
         assertThat(run("on-call shifts database --since=2090-01-01T00:00:00Z"))

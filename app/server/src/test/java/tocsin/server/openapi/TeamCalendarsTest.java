@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 @Tag("long")
 final class TeamCalendarsTest {
@@ -39,7 +40,10 @@ final class TeamCalendarsTest {
         feed.createContext(
                 "/hidden",
                 exchange -> {
-                    exchange.sendResponseHeaders(200, FILE.length);
+                    boolean known =
+                            List.of("Mozilla/5.0")
+                                    .equals(exchange.getRequestHeaders().get("User-Agent"));
+                    exchange.sendResponseHeaders(known ? 200 : 403, FILE.length);
                     exchange.getResponseBody().write(FILE);
                     exchange.close();
                 });
@@ -51,7 +55,7 @@ final class TeamCalendarsTest {
                     on_call:
                       people: {ana: {aliases: [Ana Arden], notify: [{receiver: hook}]}}
                       schedules:
-                        db: {fallback: hook, export_token: %s, calendar: {url: 'http://127.0.0.1:%d/hidden'}}
+                        db: {fallback: hook, export_token: %s, calendar: {url: 'http://127.0.0.1:%d/hidden', user_agent: Mozilla/5.0}}
                     """
                             .formatted(TOKEN, feed.getAddress().getPort()),
                     StandardOpenOption.APPEND);

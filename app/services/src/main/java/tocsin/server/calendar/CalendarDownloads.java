@@ -38,7 +38,9 @@ public final class CalendarDownloads implements Calendars.Loader {
                             "GET",
                             CalendarFeed.parse(source.url().reveal()),
                             new byte[0],
-                            Map.of(),
+                            source.userAgent()
+                                    .map(agent -> Map.of("User-Agent", agent))
+                                    .orElse(Map.of()),
                             TIMEOUT);
             HttpSender.Whole response = new HttpSender(source.http(), network).whole(request);
             if (response.status() != 200) {

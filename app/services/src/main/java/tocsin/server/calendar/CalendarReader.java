@@ -36,6 +36,7 @@ final class CalendarReader {
 
     private static final int MAX_TITLE = 200;
     private static final int MAX_WARNINGS = 5;
+    private static final Pattern ABSENT = Pattern.compile("(?i)DECLINED|DELEGATED");
     private static final Pattern DURATION =
             Pattern.compile("\\+?P(?:(\\d{1,3})W)?(?:(\\d{1,4})D)?(T.+)?");
 
@@ -192,6 +193,7 @@ final class CalendarReader {
         String title = shortened(event.text("SUMMARY"));
         List<String> attendees =
                 event.all("ATTENDEE").stream()
+                        .filter(each -> !ABSENT.matcher(each.parameter("PARTSTAT")).matches())
                         .flatMap(each ->
                                 Stream.of(
                                         each.value().replaceFirst("(?i)^mailto:", ""),

@@ -231,4 +231,15 @@ final class CalendarReaderTest {
                 .singleElement()
                 .isIn(export.lines().toList());
     }
+
+    @Test
+    void anAttendeeWhoDeclinedIsNotOnCall() throws IOException {
+        Content content =
+                read(
+                        event(
+                                "SUMMARY:Duty|DTSTART;VALUE=DATE:20270302|ATTENDEE;PARTSTAT=DECLINED;CN=ana:mailto:ana@example.org|ATTENDEE;PARTSTAT=TENTATIVE;CN=ben:mailto:b@example.org"));
+
+        assertThat(roster(content).at(Instant.parse("2027-03-02T12:00:00Z")))
+                .containsOnlyKeys("ben");
+    }
 }

@@ -10,22 +10,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `on-call`: shows schedules and heartbeats, and manages overrides.
 public final class OnCallCommands {
+    private static final String TIME =
+            "An RFC 3339 time, a time in this machine's zone such as '2027-03-22 09:00', or a"
+                    + " duration from now (default: now).";
     private static final String SCHEDULE = "The schedule's name.";
 
     private final Globals globals;
+    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
     private OnCallCommands(Globals globals) {
         this.globals = globals;
@@ -44,16 +50,13 @@ public final class OnCallCommands {
 
     @Command(name = "show", description = "List who is on call.")
     final class Show implements Runnable {
-        @Option(
-                names = "--at",
-                paramLabel = "<time>",
-                description = "An RFC 3339 time (default: now).")
+        @Option(names = "--at", paramLabel = "<time>", description = TIME)
         private @Nullable String at;
 
         @Override
         public void run() {
             list(
-                    "/schedules" + QueryString.of(time("at", at).toList()),
+                    "/schedules" + QueryString.of(time("at", at, null).toList()),
                     new Table("Schedule", "On Call", "Until", "Next"),
                     "name",
                     "onCall",
@@ -67,16 +70,13 @@ public final class OnCallCommands {
         @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
         private String schedule = "";
 
-        @Option(
-                names = "--since",
-                paramLabel = "<time>",
-                description = "An RFC 3339 time (default: now).")
+        @Option(names = "--since", paramLabel = "<time>", description = TIME)
         private @Nullable String since;
 
         @Option(
                 names = "--until",
                 paramLabel = "<time>",
-                description = "An RFC 3339 time (default: four weeks later).")
+                description = "A time, or a duration after --since (default: 4w).")
         private @Nullable String until;
 
         @Override
@@ -85,7 +85,9 @@ public final class OnCallCommands {
                     path(schedule)
                             + "/shifts"
                             + QueryString.of(
-                                    Stream.concat(time("since", since), time("until", until))
+                                    Stream.concat(
+                                                    time("since", since, null),
+                                                    time("until", until, since))
                                             .toList()),
                     new Table("Person", "Starts At", "Ends At", "Source"),
                     "person",
@@ -132,17 +134,14 @@ public final class OnCallCommands {
                 description = "Who goes off call, or is replaced.")
         private @Nullable String remove;
 
-        @Option(
-                names = "--start",
-                paramLabel = "<time>",
-                description = "An RFC 3339 time (default: now).")
+        @Option(names = "--start", paramLabel = "<time>", description = TIME)
         private @Nullable String start;
 
         @Option(
                 names = "--end",
                 paramLabel = "<time>",
                 required = true,
-                description = "An RFC 3339 time.")
+                description = "A time, or a duration after the start, such as 8h.")
         private String end = "";
 
         @Option(
@@ -160,7 +159,7 @@ public final class OnCallCommands {
                             .put("remove", remove)
                             .put("comment", comment)
                             .put("createdBy", System.getProperty("user.name"));
-            Stream.concat(time("startsAt", start), time("endsAt", end))
+            Stream.concat(time("startsAt", start, null), time("endsAt", end, start))
                     .forEach(each -> body.put(each.getKey(), each.getValue()));
             JsonNode created = globals.own().post(path(schedule) + "/overrides", body);
             globals.streams()
@@ -203,10 +202,14 @@ public final class OnCallCommands {
         return "/schedules/" + QueryString.encode(schedule).replace("+", "%20").replace("%2F", "/");
     }
 
-    private static Stream<Map.Entry<String, String>> time(String key, @Nullable String text) {
+    /// @param origin the argument from which a duration counts; now if there is none
+    private Stream<Map.Entry<String, String>> time(
+            String key, @Nullable String text, @Nullable String origin) {
+        ZoneId zone = ZoneId.systemDefault();
+        Instant from = origin == null ? now : TimeArgument.parse(origin, now, zone);
         return text == null
                 ? Stream.empty()
-                : Stream.of(Map.entry(key, Arguments.time(text).toString()));
+                : Stream.of(Map.entry(key, TimeArgument.parse(text, from, zone).toString()));
     }
 
     private void list(String path, Table table, String... fields) {
