@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Keeps the calls to one phone a minute apart, across receivers and members.
+/// Keeps the calls, or the SMS, to one phone apart, across receivers and members.
 ///
 /// A member reserves the phone before it calls, under a key of its own in the replicated map
 /// `pauses`. All members rank themselves by the phone, and each waits one peer timeout longer than
@@ -20,10 +20,10 @@ import java.util.Map;
 /// that while they take their leases, and step back. Members that are cut off from each other can
 /// each make a call. Confined to the pipeline's loop.
 final class CallSpacing {
-    /// More delays the alerts that follow a call; less calls a person who is still listening.
-    private static final Duration GAP = Duration.ofMinutes(1);
+    private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);
 
     private final String phone;
+    private final Duration gap;
     private final Place own;
     private final Pauses pauses;
     private final Peers peers;
@@ -31,8 +31,15 @@ final class CallSpacing {
     private final Duration peerTimeout;
     private final Map<Place, Pause> reservations = new HashMap<>();
 
-    CallSpacing(String phone, Pauses pauses, Peers peers, EventLoop loop, Duration peerTimeout) {
+    CallSpacing(
+            String phone,
+            Duration gap,
+            Pauses pauses,
+            Peers peers,
+            EventLoop loop,
+            Duration peerTimeout) {
         this.phone = phone;
+        this.gap = gap;
         this.own = new Place(peers.self(), "phone#" + phone, 0);
         this.pauses = pauses;
         this.peers = peers;
@@ -41,15 +48,15 @@ final class CallSpacing {
         pauses.forEach(this::observe);
     }
 
-    String phone() {
-        return phone;
+    boolean hasSettingsOf(CallSpacing other) {
+        return phone.equals(other.phone) && gap.equals(other.gap);
     }
 
     /// Returns whether an entry is a reservation of this phone. One from a clock that is far ahead
     /// is ignored.
     boolean observe(Place key, Pause pause) {
         if (!key.integration().equals(own.integration())
-                || pause.at().isAfter(loop.now().plus(GAP))) {
+                || pause.at().isAfter(loop.now().plus(MAX_CLOCK_LEAD))) {
             return false;
         }
         reservations.values().removeIf(old -> old.until().plus(Pause.LONGEST).isBefore(loop.now()));
@@ -81,12 +88,12 @@ final class CallSpacing {
     }
 
     void reserve() {
-        write(loop.now().plus(GAP));
+        write(loop.now().plus(gap));
     }
 
     /// Ends an attempt. One that made no call gives the peers their turn back.
     void finish(boolean mayHaveCalled) {
-        write(mayHaveCalled ? loop.now().plus(GAP) : Instant.EPOCH);
+        write(mayHaveCalled ? loop.now().plus(gap) : Instant.EPOCH);
     }
 
     private void write(Instant until) {

@@ -270,6 +270,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 .join(
                         new Sender.Part(
                                 notification,
+                                pending.urgency(send.selection(), integration),
                                 target(),
                                 () -> integration,
                                 result -> post(event(result))));

@@ -55,8 +55,16 @@ final class DestinationQueues {
         return integration
                 .notifier()
                 .unwrap(FollowUp.class)
-                .flatMap(FollowUp::phone)
-                .map(phone -> new CallSpacing(phone, pauses, peers, sender.loop(), peerTimeout));
+                .flatMap(provider ->
+                        provider.phone()
+                                .map(phone ->
+                                        new CallSpacing(
+                                                phone,
+                                                provider.gap(),
+                                                pauses,
+                                                peers,
+                                                sender.loop(),
+                                                peerTimeout)));
     }
 
     Optional<DestinationState> of(LogKey key) {

@@ -53,9 +53,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
 
     /// Applies a reload. Other settings drop the pause and the failures of the old ones.
     void reload(Place newAddress, Terms newPolicy, Optional<CallSpacing> newSpacing) {
-        if (!newSpacing.map(CallSpacing::phone).equals(spacing.map(CallSpacing::phone))) {
-            spacing = newSpacing;
-        }
+        spacing = newSpacing.map(next -> spacing.filter(next::hasSettingsOf).orElse(next));
         if (!newAddress.equals(address)) {
             address = newAddress;
             queue.reset();

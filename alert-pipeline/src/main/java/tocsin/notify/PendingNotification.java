@@ -12,6 +12,8 @@ import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
 import tocsin.outbox.Letter;
+import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -196,6 +198,29 @@ final class PendingNotification {
             latest = targets.lastStep(key, flush).filter(latest::isBefore).orElse(latest);
         }
         return latest;
+    }
+
+    /// How much each firing alert needs the recipient. Empty unless the integration rings a phone.
+    Map<Fingerprint, Urgency> urgency(Selection selection, Integration integration) {
+        if (integration.notifier().unwrap(FollowUp.class).isEmpty()) {
+            return Map.of();
+        }
+        Predicate<Alert> wanted =
+                flushes.stream()
+                        .map(each -> targets.wants(key, each.role(), each.flush()))
+                        .reduce(_ -> false, Predicate::or);
+        var urgency = new HashMap<Fingerprint, Urgency>();
+        for (Alert alert : selection.firingAlerts()) {
+            Fingerprint id = alert.fingerprint();
+            if (store.escalations().acks().of(alert).isPresent()) {
+                urgency.put(id, Urgency.ACKNOWLEDGED);
+            } else if (selection.unsent().contains(id)) {
+                urgency.put(id, Urgency.NEW);
+            } else {
+                urgency.put(id, wanted.test(alert) ? Urgency.UNANSWERED : Urgency.REASSIGNED);
+            }
+        }
+        return urgency;
     }
 
     /// What the notifier receives for a plan.

@@ -4,15 +4,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.history.internal.detail.KeptAlerts;
+import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
 import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +46,7 @@ record Sender(
     /// @param current the integration at any later time, which a reload may have changed
     record Part(
             Notification notification,
+            Map<Fingerprint, Urgency> urgency,
             Optional<String> target,
             Supplier<Integration> current,
             Consumer<Delivery> done) {}
@@ -87,7 +91,7 @@ record Sender(
     }
 
     private void send(SharedPermit request) {
-        List<Notification> notifications = request.parts.stream().map(Part::notification).toList();
+        List<Part> parts = List.copyOf(request.parts);
         Integration integration = request.parts.getFirst().current().get();
         Instant now = loop.now();
         long start = loop.monotonicNanos();
@@ -101,7 +105,7 @@ record Sender(
                                         Duration.ofNanos(loop.monotonicNanos() - start)));
         try {
             threads.execute(() -> {
-                Delivery result = call(integration.notifier(), notifications, now);
+                Delivery result = call(integration.notifier(), parts, now);
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
@@ -127,19 +131,28 @@ record Sender(
         return new Delivery.Delivered(Map.of(), reply);
     }
 
-    private static Delivery call(Notifier notifier, List<Notification> notifications, Instant now) {
+    private static Delivery call(Notifier notifier, List<Part> parts, Instant now) {
         try {
-            return notifier.send(
-                    notifications.size() == 1
-                            ? notifications.getFirst()
-                            : Payloads.digest(notifications, now));
+            return notifier.send(payload(parts, now));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.TryLater(
                     Duration.ZERO, Delivery.Reason.CONTEXT_CANCELED, "context canceled", true);
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            return internalError(notifications.getFirst().receiver(), e);
+            return internalError(parts.getFirst().notification().receiver(), e);
         }
+    }
+
+    private static Notification payload(List<Part> parts, Instant now) {
+        Notification whole =
+                parts.size() == 1
+                        ? parts.getFirst().notification()
+                        : Payloads.digest(parts.stream().map(Part::notification).toList(), now);
+        var urgency = new HashMap<Fingerprint, Urgency>();
+        for (Part part : parts) {
+            part.urgency().forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
+        }
+        return urgency.isEmpty() ? whole : Payloads.withUrgency(whole, urgency);
     }
 
     /// The result of an attempt that threw. Without one, it would hold its permit and lease

@@ -19,7 +19,13 @@ final class CallSpacingTest {
     private CallSpacing member(String name) {
         var pauses = new Pauses(network.start(name).open(new PauseSchema(), loop));
         var spacing =
-                new CallSpacing("ana", pauses, Peers.alone(name), loop, Duration.ofSeconds(2));
+                new CallSpacing(
+                        "ana",
+                        Duration.ofMinutes(1),
+                        pauses,
+                        Peers.alone(name),
+                        loop,
+                        Duration.ofSeconds(2));
         pauses.listen(spacing::observe);
         return spacing;
     }

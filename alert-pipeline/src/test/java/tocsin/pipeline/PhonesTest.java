@@ -15,7 +15,9 @@ import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Person;
+import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Rotation;
 import tocsin.oncall.internal.Schedule;
 import tocsin.oncall.internal.Step;
@@ -25,6 +27,7 @@ import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Replies;
 import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -505,6 +508,59 @@ final class PhonesTest {
         world.advance(30);
 
         assertThat(sent).containsExactly("11s first 1", "611s second 1", "cancel 0");
+    }
+
+    private Urgency lastUrgency(Alert alert) {
+        return Urgency.in(accepted.getLast().receiverData(), alert.fingerprint());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNANSWERED", "REASSIGNED", "ACKNOWLEDGED"})
+    void aPartialRecoverySaysWhetherTheRestNeedsThePerson(Urgency expected) {
+        sendResolved = true;
+        Member member = startThree();
+        Alert alert = fire("Down");
+        member.post(world.firingForADay("Down", "2"));
+        world.advance(20);
+        assertThat(lastUrgency(alert)).isEqualTo(Urgency.NEW);
+        if (expected == Urgency.ACKNOWLEDGED) {
+            var _ = member.pipeline.acks().put(alert, "ana", "", Duration.ofHours(1));
+        } else if (expected == Urgency.REASSIGNED) {
+            Rosters rosters = member.pipeline.unwrap(OnCallHost.class).rosters();
+            var _ =
+                    rosters.add(
+                            rosters.get("db").orElseThrow().schedule(),
+                            new Rosters.Request(
+                                    Optional.empty(),
+                                    Optional.of("ana"),
+                                    world.start,
+                                    world.start.plusSeconds(9_000),
+                                    "",
+                                    ""));
+        }
+        world.advance(20);
+        member.post(world.resolved("Down", "2"));
+        world.advance(330);
+        accepted.removeIf(each -> !each.receiver().equals("first"));
+
+        assertThat(accepted.getLast().reason()).isEqualTo("some alerts resolved");
+        assertThat(lastUrgency(alert)).isEqualTo(expected);
+    }
+
+    @Test
+    void aStormSharesRequestsAtTheIntegrationsOwnPace() {
+        first =
+                new Provider(Optional.of("ana")) {
+                    @Override
+                    public Duration gap() {
+                        return Duration.ofSeconds(15);
+                    }
+                };
+        startThree();
+        IntStream.range(0, 60).forEach(i -> fire("Down" + i));
+        world.advance(100);
+
+        assertThat(sent).containsExactly("11s first 1", "27s first 59");
     }
 
     private Replies.Result reply(Member member, String receiver, String key) {

@@ -14,6 +14,7 @@ import tocsin.integration.Json;
 import tocsin.integration.MessageField;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
+import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
@@ -24,11 +25,16 @@ import tocsin.notify.Notification;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.internal.Urgency;
 
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Sends a Pushover message. As in Alertmanager, all parameters are in the query.
@@ -42,9 +48,19 @@ record Pushover(
         Secret userKey,
         Secret token,
         MessageTemplates texts,
-        boolean acknowledges)
+        boolean acknowledges,
+        RequestSlots slots,
+        RecentRefusals refusals)
         implements Provider, FollowUp.Alarm {
     private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
+    private static final String BUSY = "earlier requests to Pushover have not finished";
+
+    /// An error that has one of these fields concerns only its own message.
+    private static final Set<String> CONTENT =
+            Set.of("message", "title", "url", "url_title", "priority", "sound");
+
+    private static final Set<Integer> TOO_LARGE = Set.of(413, 414, 431);
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int TITLE_RUNES = 250;
     private static final TextLimit MESSAGE = new TextLimit(1024, Unit.CHARACTERS);
@@ -91,7 +107,7 @@ record Pushover(
         query.put("message", message(render));
         query.put("url", Cut.toRunes(render.text(texts.url()), URL_RUNES));
         query.put("url_title", Cut.toRunes(render.text(texts.urlTitle()), URL_TITLE_RUNES));
-        query.put("priority", priority(render));
+        query.put("priority", priority(notification, render));
         query.put("retry", String.valueOf(Math.max(MIN_RETRY_SECONDS, texts.retry().toSeconds())));
         query.put(
                 "expire", String.valueOf(Math.min(MAX_EXPIRE_SECONDS, texts.expire().toSeconds())));
@@ -105,19 +121,59 @@ record Pushover(
         if (texts.ttl().isPositive()) {
             query.put("ttl", String.valueOf(texts.ttl().toSeconds()));
         }
-        return judge(
+        Delivery result;
+        try {
+            result =
+                    slots.run(() -> post(query, notification.now()))
+                            .orElse(
+                                    new Delivery.TryLater(
+                                            Duration.ZERO, Delivery.Reason.OTHER, BUSY));
+        } catch (IOException e) {
+            result = Answers.trouble(e);
+        }
+        return result instanceof Delivery.TryLater later && later.pause().compareTo(RETRY_PAUSE) < 0
+                ? new Delivery.TryLater(
+                        RETRY_PAUSE, later.reason(), later.cause(), later.perhapsTaken())
+                : result;
+    }
+
+    private Delivery post(Map<String, String> query, Instant now)
+            throws IOException, InterruptedException {
+        String recipient =
+                Sha256.hex(
+                        query.get("token") + " " + query.get("user") + " " + query.get("device"));
+        Optional<Delivery> known = refusals.of(recipient, now);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        Answer response =
                 sender.send(
                         new Request(
                                 "POST",
                                 Urls.of(api + "?" + Urls.form(query)),
                                 new byte[0],
                                 Map.of("Content-Type", "text/plain"),
-                                Duration.ZERO)));
+                                Duration.ZERO));
+        Map<String, Object> body = Json.object(response.body());
+        Delivery result = judge(response, body);
+        if (response.isSuccess()) {
+            refusals.accepted(recipient);
+        } else if (result instanceof Delivery.Refused refused
+                && !TOO_LARGE.contains(response.status())
+                && Collections.disjoint(CONTENT, body.keySet())) {
+            refusals.refused(recipient, now, refused);
+        }
+        return result;
     }
 
     /// A templated token cannot be rendered again later, so its receipt is of no use.
-    private Delivery judge(Answer response) throws IOException {
-        Map<String, Object> body = Json.object(response.body());
+    private Delivery judge(Answer response, Map<String, Object> body) throws IOException {
+        if (response.isSuccess() && Json.text(body, "info").contains("no active devices")) {
+            return new Delivery.Refused(
+                    Delivery.Reason.OTHER,
+                    "not delivered: the user has no active devices; log in to Pushover's app, and"
+                            + " check its licence");
+        }
         if (response.status() == TOO_MANY_REQUESTS && body.containsKey("errors")) {
             return new Delivery.Refused(
                     Delivery.Reason.RATE_LIMITED,
@@ -141,44 +197,52 @@ record Pushover(
 
     @Override
     public Result poll(String id) throws InterruptedException {
-        try {
-            Answer response =
-                    sender.send(
-                            new Request(
-                                    "GET",
-                                    receiptUrl(id + ".json?" + tokenField()),
-                                    new byte[0],
-                                    Map.of(),
-                                    RECEIPT_TIMEOUT));
-            if (!response.isSuccess()) {
-                return failure(response);
-            }
-            Map<String, Object> receipt = Json.object(response.text());
-            if (isSet(receipt, "acknowledged")) {
-                return new Ended(Receipt.State.ACKNOWLEDGED, "From Pushover");
-            }
-            return isSet(receipt, "expired")
-                    ? new Ended(Receipt.State.NOT_ANSWERED, "the alarm expired unanswered")
-                    : new Pending();
-        } catch (IOException e) {
-            return FollowUps.failed(e);
+        return followUp(() -> readReceipt(id));
+    }
+
+    private Result readReceipt(String id) throws IOException, InterruptedException {
+        Answer response =
+                sender.send(
+                        new Request(
+                                "GET",
+                                receiptUrl(id + ".json?" + tokenField()),
+                                new byte[0],
+                                Map.of(),
+                                RECEIPT_TIMEOUT));
+        if (!response.isSuccess()) {
+            return failure(response);
         }
+        Map<String, Object> receipt = Json.object(response.text());
+        if (isSet(receipt, "acknowledged")) {
+            return new Ended(Receipt.State.ACKNOWLEDGED, "From Pushover");
+        }
+        return isSet(receipt, "expired")
+                ? new Ended(Receipt.State.NOT_ANSWERED, "the alarm expired unanswered")
+                : new Pending();
     }
 
     @Override
     public Result cancel(String id) throws InterruptedException {
+        return followUp(() -> cancelReceipt(id));
+    }
+
+    private Result cancelReceipt(String id) throws IOException, InterruptedException {
+        Answer response =
+                sender.send(
+                        new Request(
+                                "POST",
+                                receiptUrl(id + "/cancel.json"),
+                                tokenField().getBytes(UTF_8),
+                                Map.of("Content-Type", "application/x-www-form-urlencoded"),
+                                RECEIPT_TIMEOUT));
+        return response.isSuccess()
+                ? new Ended(Receipt.State.CANCELLED, "the alarm was cancelled")
+                : failure(response);
+    }
+
+    private Result followUp(RequestSlots.Action<Result> request) throws InterruptedException {
         try {
-            Answer response =
-                    sender.send(
-                            new Request(
-                                    "POST",
-                                    receiptUrl(id + "/cancel.json"),
-                                    tokenField().getBytes(UTF_8),
-                                    Map.of("Content-Type", "application/x-www-form-urlencoded"),
-                                    RECEIPT_TIMEOUT));
-            return response.isSuccess()
-                    ? new Ended(Receipt.State.CANCELLED, "the alarm was cancelled")
-                    : failure(response);
+            return slots.run(request).orElse(new Failed(BUSY));
         } catch (IOException e) {
             return FollowUps.failed(e);
         }
@@ -213,7 +277,18 @@ record Pushover(
                 : render.fit(render.required(texts.message()).strip(), MESSAGE);
     }
 
-    private String priority(Renderer render) {
+    private static boolean wakes(Notification notification) {
+        return notification.alerts().stream()
+                .filter(alert -> !alert.isResolved(notification.now()))
+                .anyMatch(alert ->
+                        Urgency.in(notification.receiverData(), alert.fingerprint()).wakes());
+    }
+
+    private String priority(Notification notification, Renderer render) {
+        boolean isDefault = texts.priority().template().equals(texts.priority().fallback());
+        if (isDefault && !wakes(notification)) {
+            return "0";
+        }
         String priority = render.text(texts.priority()).strip();
         if (priority.matches("(-?[012])?")) {
             return priority;

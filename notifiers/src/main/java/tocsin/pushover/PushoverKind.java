@@ -1,5 +1,6 @@
 package tocsin.pushover;
 
+import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
@@ -42,14 +43,18 @@ public final class PushoverKind implements IntegrationKind {
     @Override
     public Notifier read(Fields fields, Defaults defaults) {
         var settings = new Settings(fields, defaults);
+        HttpSettings http = settings.http();
+        URI url = messagesUrl(settings);
         var pushover =
                 new Pushover(
-                        settings.sender(),
-                        messagesUrl(settings),
+                        defaults.sender(http),
+                        url,
                         secret(settings, "user_key"),
                         secret(settings, "token"),
                         texts(settings),
-                        settings.flag("acknowledge"));
+                        settings.flag("acknowledge"),
+                        new RequestSlots(url, http),
+                        new RecentRefusals());
         if (pushover.acknowledges() && settings.text("token").contains("{{")) {
             fields.problem("acknowledge", "needs a token that is not a template");
         }

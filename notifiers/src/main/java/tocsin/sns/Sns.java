@@ -14,6 +14,7 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.integration.internal.PhoneNumbers;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
@@ -85,20 +86,22 @@ final class Sns implements Provider {
         return classify(sender.send(signer.sign(url, body, clock.instant())));
     }
 
-    private static Delivery classify(Answer response) throws IOException {
+    private Delivery classify(Answer response) throws IOException {
         if (response.isSuccess()
                 && !response.text().isBlank()
                 && !response.text().contains("<PublishResult")) {
             return new TryLater(Duration.ZERO, Reason.OTHER, "the response has no PublishResult");
         }
-        String error = element(response.body(), "Message");
+        String message = element(response.body(), "Message");
+        String details = message.isEmpty() ? response.body() : message;
+        String error = texts.phoneNumber().isEmpty() ? details : PhoneNumbers.hide(details);
         if (THROTTLED.contains(element(response.body(), "Code"))) {
             return new TryLater(
                     Answers.pause(response),
                     Reason.RATE_LIMITED,
                     "SNS throttled the request: " + error);
         }
-        return Answers.judge(response, error.isEmpty() ? response.body() : error, "");
+        return Answers.judge(response, error, "");
     }
 
     private Map<String, String> form(Notification notification, Renderer render)

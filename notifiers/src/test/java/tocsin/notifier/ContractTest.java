@@ -46,27 +46,27 @@ final class ContractTest {
             302 kept        | sent
             303             | sent
             307             | sent
-            307 in a circle | retry other
+            307 in a circle | retry other | pushover: retry other PT5S
             307 to denied   | fail other
             400             | fail clientError
             401             | fail authError
             403             | fail authError | pagerduty-v1: retry rateLimited
             404             | fail clientError
-            408             | retry clientError
+            408             | retry clientError | pushover: retry clientError PT5S
             413             | fail clientError
             422             | fail clientError
             429, for 17 s   | retry rateLimited PT17S
-            500             | retry serverError
+            500             | retry serverError | pushover: retry serverError PT5S
             503, to a date  | retry serverError PT30S
-            no server       | retry other
-            reset           | retry other
+            no server       | retry other | pushover: retry other PT5S
+            reset           | retry other | pushover: retry other PT5S
             cut off         | sent | slack slack-bot wechat telegram jira rocketchat sns: retry other
             endless 200     | sent | slack slack-bot: fail clientError; \
                                      wechat telegram jira rocketchat sns: retry other
             endless 400     | fail clientError
             echoed request  | fail clientError
-            hangs           | retry contextDeadlineExceeded
-            dripping head   | retry contextDeadlineExceeded
+            hangs           | retry contextDeadlineExceeded | pushover: retry contextDeadlineExceeded PT5S
+            dripping head   | retry contextDeadlineExceeded | pushover: retry contextDeadlineExceeded PT5S
             dripping body   | sent | slack slack-bot wechat telegram jira rocketchat sns: \
                                      retry contextDeadlineExceeded
             """;

@@ -8,14 +8,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
+import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
+import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.internal.Urgency;
+import tocsin.testkit.Await;
 
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 
 final class PushoverTest {
     private static Notifier notifier(String url) {
@@ -124,5 +132,110 @@ final class PushoverTest {
                                 new PushoverKind(),
                                 "{user_key: x, token: y, html: true, monospace: true}"))
                 .contains("at most one of monospace & html must be configured");
+    }
+
+    private static Delivery send(Notifier notifier, int second) throws InterruptedException {
+        return notifier.send(
+                new Notification(
+                        "g",
+                        "r",
+                        Labels.EMPTY,
+                        Labels.EMPTY,
+                        List.of(Fixtures.firing("a")),
+                        "",
+                        Fixtures.NOW.plusSeconds(second),
+                        Map.of(),
+                        "k"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NEW,,2", "UNANSWERED,,2", "REASSIGNED,,0", "ACKNOWLEDGED,,0", "ACKNOWLEDGED,1,1"})
+    void byDefaultOnlyAnAlertThatNeedsTheRecipientRings(
+            Urgency urgency, String configured, int priority) throws Exception {
+        try (var sink = new Sink(Sink.json(200, "{}"))) {
+            var alert = Fixtures.firing("a");
+            Fixtures.read(
+                            new PushoverKind(),
+                            Fixtures.withTemplates(),
+                            "{api_url: '%s', user_key: u, token: t, %s}"
+                                    .formatted(
+                                            sink.url(),
+                                            configured == null ? "" : "priority: " + configured))
+                    .send(
+                            Fixtures.notification(
+                                    Urgency.addTo(Map.of(), Map.of(alert.fingerprint(), urgency)),
+                                    alert,
+                                    Fixtures.resolved("b")));
+            assertThat(sink.request().target()).contains("&priority=" + priority + "&");
+        }
+    }
+
+    @Test
+    void aUserWithoutDevicesIsNotReached() throws InterruptedException {
+        try (var sink =
+                new Sink(
+                        Sink.json(
+                                200,
+                                "{\"status\":1,\"receipt\":\"r1\",\"info\":\"no active devices to"
+                                        + " send to\"}"))) {
+            assertThat(send(at(sink, "t"), 0))
+                    .isInstanceOf(Delivery.Refused.class)
+                    .asString()
+                    .contains("no active devices");
+        }
+    }
+
+    @Test
+    void aRetryWaitsFiveSeconds() throws InterruptedException {
+        for (Sink.Reply reply : List.of(Sink.text(500, ""), Sink.reset())) {
+            try (var sink = new Sink(reply)) {
+                assertThat(((Delivery.TryLater) send(at(sink, "t"), 0)).pause()).hasSeconds(5);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"user,4", "token,4", "message,70"})
+    void aRefusedRecipientIsTriedOnceAMinute(String invalid, int requests)
+            throws InterruptedException {
+        try (var sink = new Sink(Sink.json(400, "{\"" + invalid + "\":\"invalid\"}"))) {
+            Notifier notifier = at(sink, "t");
+            for (int second = 0; second < 70; second++) {
+                assertThat(send(notifier, second)).isInstanceOf(Delivery.Refused.class);
+            }
+            assertThat(sink.requests()).hasSize(requests);
+        }
+    }
+
+    @Test
+    void allReceiversShareTwoRequests() throws InterruptedException {
+        var respond = new CompletableFuture<Sink.Reply>();
+        try (var sink = new Sink((socket, all) -> respond.join().to(socket, all))) {
+            var senders = new ArrayList<Thread>();
+            for (int i = 0; i < 6; i++) {
+                Notifier notifier = at(sink, "t" + i);
+                senders.add(Thread.ofPlatform().start(new FutureTask<>(() -> send(notifier, 0))));
+            }
+            try {
+                Await.until(
+                        "two requests are made and four wait",
+                        () ->
+                                sink.requests().size() == 2
+                                        && senders.stream()
+                                                        .filter(sender ->
+                                                                Arrays.toString(
+                                                                                sender
+                                                                                        .getStackTrace())
+                                                                        .contains("Semaphore"))
+                                                        .count()
+                                                == 4);
+            } finally {
+                respond.complete(Sink.json(200, "{}"));
+            }
+            for (Thread sender : senders) {
+                sender.join();
+            }
+            assertThat(sink.requests()).hasSize(6);
+        }
     }
 }

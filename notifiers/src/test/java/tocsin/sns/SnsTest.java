@@ -67,4 +67,19 @@ final class SnsTest {
         assertThat(Fixtures.problems(new SnsKind(), "{topic_arn: x, sigv4: {external_id: y}}"))
                 .contains("external_id can only be used with role_arn");
     }
+
+    @Test
+    void anErrorHidesThePhoneNumber() throws InterruptedException {
+        try (var sink = new Sink(Sink.text(400, "<Message>+15555550101 is not valid</Message>"))) {
+            Notifier notifier =
+                    Fixtures.read(
+                            new SnsKind(),
+                            Map.of(),
+                            "{api_url: '%s', phone_number: '+15555550101', sigv4: {region: eu-west-1, access_key: AKID, secret_key: secret-token}}"
+                                    .formatted(sink.url()));
+
+            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))).toString())
+                    .contains("400: <number> is not valid");
+        }
+    }
 }

@@ -8,6 +8,9 @@ public interface FollowUp {
     /// The time between two checks of a request. Pushover forbids less; more delays the next step.
     Duration INTERVAL = Duration.ofSeconds(5);
 
+    /// More delays the alerts that follow a call; less calls a person who is still listening.
+    Duration CALL_GAP = Duration.ofMinutes(1);
+
     /// The result of a request about a [Receipt].
     sealed interface Result {}
 
@@ -39,8 +42,14 @@ public interface FollowUp {
     /// Asks the provider for the outcome. Blocks.
     Result poll(String id) throws InterruptedException;
 
-    /// Identifies the phone that the integration calls. A phone gets one call a minute.
+    /// Identifies the phone that the integration calls or texts. Groups that wait for one phone
+    /// share a request.
     default Optional<String> phone() {
         return Optional.empty();
+    }
+
+    /// The least time between two requests to the [#phone].
+    default Duration gap() {
+        return CALL_GAP;
     }
 }

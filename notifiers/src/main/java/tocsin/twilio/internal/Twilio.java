@@ -2,6 +2,7 @@ package tocsin.twilio.internal;
 
 import tocsin.http.Answer;
 import tocsin.http.Answers;
+import tocsin.http.Secret;
 import tocsin.integration.Degradation;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
@@ -26,17 +27,28 @@ import java.util.Optional;
 /// Calls one number, or sends it an SMS. Twilio only queues a request, so its outcome is polled.
 ///
 /// @param callback where Twilio posts a key or a reply
+/// @param ringing for how long a call rings
+/// @param gap zero if each group gets its own request at once
 record Twilio(
-        TwilioApi api, Mode mode, String from, String to, MessageField text, Optional<URI> callback)
+        TwilioApi api,
+        Mode mode,
+        String from,
+        String to,
+        MessageField text,
+        Optional<Callback> callback,
+        Duration ringing,
+        Duration gap)
         implements Provider, FollowUp {
     /// Escaping can make a text five times as long, and TwiML may have 4,000 characters.
     private static final TextLimit SPOKEN = new TextLimit(600, TextLimit.Unit.UTF16);
 
     private static final TextLimit WRITTEN = new TextLimit(1_600, TextLimit.Unit.UTF16);
-    private static final Duration RINGING = Duration.ofMinutes(1);
 
     /// Twilio would otherwise deliver a page up to ten hours late.
     private static final Duration SMS_VALIDITY = Duration.ofMinutes(10);
+
+    /// Where Twilio posts, and the token with which it signs. An API key signs nothing.
+    record Callback(URI url, Secret token) {}
 
     /// How the number is reached.
     enum Mode {
@@ -53,20 +65,20 @@ record Twilio(
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
-        String words = render.required(text).strip();
+
         String code = TwilioCallback.code(notification);
-        Optional<URI> answerAt = callback.filter(_ -> notification.isFiring());
+        Optional<URI> answerAt = callback.map(Callback::url).filter(_ -> notification.isFiring());
         var form = new HashMap<>(Map.of("To", to, "From", from));
         if (mode == Mode.CALL) {
-            form.put("Timeout", String.valueOf(RINGING.toSeconds()));
-            String spoken = fit(words, SPOKEN, render);
+            form.put("Timeout", String.valueOf(ringing.toSeconds()));
+            String spoken = words(notification, SPOKEN, render);
             form.put(
                     "Twiml",
                     answerAt.map(url -> Twiml.askForKey(spoken, url)).orElse(Twiml.say(spoken)));
         } else {
             form.put("ValidityPeriod", String.valueOf(SMS_VALIDITY.toSeconds()));
             String hint = answerAt.isPresent() ? "\nTo acknowledge, reply: ack " + code : "";
-            form.put("Body", fit(words, WRITTEN.minus(hint), render) + hint);
+            form.put("Body", words(notification, WRITTEN.minus(hint), render) + hint);
         }
         Answer response = api.create(mode.resource, form);
         if (!response.isSuccess()) {
@@ -81,6 +93,16 @@ record Twilio(
         return id.matches("\\w{1,64}")
                 ? new Delivery.Delivered(new Ticket(id, replyKey).data(), "queued as " + id)
                 : Answers.judge(response);
+    }
+
+    private String words(Notification notification, TextLimit limit, Renderer render) {
+        if (!text.template().equals(DefaultText.TEMPLATE)) {
+            return fit(render.required(text).strip(), limit, render);
+        }
+        var standard = new DefaultText(notification);
+        String opening = render.about(standard.ordered()).required(text).strip();
+        String details = standard.details(opening);
+        return fit(opening, limit.minus(details), render) + details;
     }
 
     private static String fit(String words, TextLimit limit, Renderer render) {
@@ -100,12 +122,12 @@ record Twilio(
         return SMS_VALIDITY.plusMinutes(5);
     }
 
-    /// Has the account, so that one team cannot delay the calls of another.
+    /// Has the account, so that one team cannot delay the calls of another. An SMS does not wait
+    /// for a call.
     @Override
     public Optional<String> phone() {
-        return mode == Mode.CALL
-                ? Optional.of(Sha256.hex(api.url() + " " + api.account() + " " + to))
-                : Optional.empty();
+        String line = api.url() + " " + api.account() + " " + to + (mode == Mode.SMS ? " sms" : "");
+        return gap.isZero() ? Optional.empty() : Optional.of(Sha256.hex(line));
     }
 
     @Override

@@ -9,6 +9,7 @@ import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.integration.Json;
 import tocsin.integration.Urls;
+import tocsin.integration.internal.PhoneNumbers;
 import tocsin.notify.Delivery;
 
 import java.io.IOException;
@@ -21,13 +22,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The requests of one Twilio account.
-record TwilioApi(HttpSender sender, URI url, String account, Secret token) {
+///
+/// @param user the SID of the account or of an API key
+/// @param password the account's token, or that key's secret
+record TwilioApi(HttpSender sender, URI url, String account, String user, Secret password) {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
 
     /// What to do about the error codes that a new account meets.
     private static final Map<String, String> ADVICE =
             Map.of(
-                    "20003", "check account_sid and auth_token",
+                    "20003", "check account_sid and auth_token, or the API key",
                     "21211", "check the number in to",
                     "21215", "allow calls to this country in Twilio's geographic permissions",
                     "21408", "allow SMS to this country in Twilio's geographic permissions",
@@ -60,18 +64,18 @@ record TwilioApi(HttpSender sender, URI url, String account, Secret token) {
     }
 
     private String login() throws IOException {
-        return Base64.getEncoder().encodeToString((account + ":" + token.reveal()).getBytes(UTF_8));
+        return Base64.getEncoder().encodeToString((user + ":" + password.reveal()).getBytes(UTF_8));
     }
 
     /// Classifies an error by its status. Twilio uses 429 and 5xx for all that can be retried.
     Delivery failure(Answer response) throws IOException {
         Map<String, Object> error = Json.object(response.body());
         String code = code(error, "code");
-        String details =
-                code.isEmpty()
-                        ? response.body()
-                        : Json.text(error, "message") + " (" + describe(code) + ")";
-        return Answers.judge(response, new Redaction(List.of(Secret.of(login()))).of(details), "");
+        String message = code.isEmpty() ? response.body() : Json.text(error, "message");
+        String safe =
+                PhoneNumbers.hide(new Redaction(List.of(Secret.of(login()), password)).of(message));
+        return Answers.judge(
+                response, code.isEmpty() ? safe : safe + " (" + describe(code) + ")", "");
     }
 
     /// An error code; empty if the field has none.

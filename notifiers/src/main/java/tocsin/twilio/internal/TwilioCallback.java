@@ -93,13 +93,13 @@ public final class TwilioCallback {
                                         pair.length == 1 ? "" : URLDecoder.decode(pair[1], UTF_8)))
                         .toList();
         var signed = new TwilioSignature(signature, form);
-        var verdicts = new HashMap<Map.Entry<Secret, URI>, Boolean>();
+        var verdicts = new HashMap<Twilio.Callback, Boolean>();
         Map<Place, Twilio> signers = integrations(receivers);
         signers.values()
                 .removeIf(twilio ->
                         !verdicts.computeIfAbsent(
-                                Map.entry(twilio.api().token(), twilio.callback().orElseThrow()),
-                                key -> matches(signed, key.getKey(), key.getValue())));
+                                twilio.callback().orElseThrow(),
+                                key -> matches(signed, key.token(), key.url())));
         return signers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TwilioCallback(form, signers));
@@ -134,7 +134,7 @@ public final class TwilioCallback {
         if (!field("Digits").equals("1")) {
             return Twiml.askForKey(
                     "Not acknowledged.",
-                    signers.values().iterator().next().callback().orElseThrow());
+                    signers.values().iterator().next().callback().orElseThrow().url());
         }
         return Twiml.say(
                 text(

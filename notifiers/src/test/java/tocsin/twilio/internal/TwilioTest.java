@@ -7,21 +7,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.Alert;
 import tocsin.http.Secret;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
+import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.internal.Urgency;
 import tocsin.template.TemplateException;
 
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 final class TwilioTest {
     private static final Sink.Reply QUEUED =
@@ -185,5 +191,112 @@ final class TwilioTest {
                         "expected call or sms",
                         "missing from",
                         "expected a number with its country code");
+    }
+
+    private static Alert named(String name) {
+        return new Alert(
+                Labels.of(Map.of("alertname", name, "instance", "db1")),
+                Labels.EMPTY,
+                Fixtures.NOW,
+                Instant.MAX,
+                Fixtures.NOW,
+                "",
+                false);
+    }
+
+    @Test
+    void theTextLeadsWithANewAlertAndNamesWhatAReplyAcknowledges() throws Exception {
+        Alert[] alerts =
+                Stream.of("Acked", "Old", "A", "B", "C", "D", "E", "F")
+                        .map(TwilioTest::named)
+                        .toArray(Alert[]::new);
+        var data =
+                Urgency.addTo(
+                        Map.of(),
+                        Map.of(
+                                alerts[0].fingerprint(),
+                                Urgency.ACKNOWLEDGED,
+                                alerts[1].fingerprint(),
+                                Urgency.UNANSWERED));
+        try (var sink = new Sink(QUEUED)) {
+            notifier(sink, "mode: sms").send(Fixtures.notification(data, alerts));
+            assertThat(form(sink))
+                    .startsWith(
+                            "Body=Firing: A. 8 alerts in all. The first is on instance db1. Also:"
+                                    + " B, C, D, E, F and 1 more.&");
+        }
+    }
+
+    @Test
+    void aLongSummaryDoesNotPushOutTheOtherNames() throws Exception {
+        try (var sink = new Sink(QUEUED)) {
+            notifier(sink, "")
+                    .send(Fixtures.notification(Fixtures.firing("x".repeat(900)), named("Down")));
+            assertThat(form(sink)).endsWith(" Also: Down.</Say></Response>");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "+15555550101",
+                "%2B15555550101",
+                "15555550101",
+                "(555) 555-0101",
+                "+1555555XXXX",
+                "+49 170 1234567"
+            })
+    void errorsHideNumbers(String number) throws Exception {
+        for (String body :
+                List.of("{\"code\":21211,\"message\":\"To %s is bad\"}", "To %s is bad")) {
+            try (var sink = new Sink(Sink.json(400, body.formatted(number)))) {
+                assertThat(
+                                notifier(sink, "")
+                                        .send(Fixtures.notification(Fixtures.firing("a")))
+                                        .toString())
+                        .contains("400: To <number> is bad");
+            }
+        }
+    }
+
+    @Test
+    void anApiKeyLogsInAndTheRingingTimeCanBeSet() throws Exception {
+        try (var sink = new Sink(QUEUED)) {
+            notifier(sink, "api_key_sid: SK1, api_key_secret: other, ring_timeout: 20s")
+                    .send(Fixtures.notification(Fixtures.firing("a")));
+            assertThat(sink.request().target()).contains("/Accounts/AC1/");
+            assertThat(sink.request().header("Authorization")).isEqualTo("Basic U0sxOm90aGVy");
+            assertThat(form(sink)).contains("&Timeout=20&");
+        }
+    }
+
+    @Test
+    void smsAreSpacedApartFromCalls() throws Exception {
+        try (var sink = new Sink(QUEUED)) {
+            FollowUp call = notifier(sink, "ring_timeout: 2m").unwrap(FollowUp.class).orElseThrow();
+            FollowUp sms = notifier(sink, "mode: sms").unwrap(FollowUp.class).orElseThrow();
+            assertThat(sms.phone()).isPresent().isNotEqualTo(call.phone());
+            assertThat(sms.gap()).hasSeconds(15);
+            assertThat(call.gap()).hasMinutes(2);
+            assertThat(
+                            notifier(sink, "mode: sms, min_interval: 0s")
+                                    .unwrap(FollowUp.class)
+                                    .flatMap(FollowUp::phone))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void anApiKeyCannotCheckCallbacks() {
+        assertThat(
+                        Fixtures.problems(
+                                new TwilioKind(),
+                                "{api_url: 'http://127.0.0.1:1', api_key_sid: x, ring_timeout: 1s,"
+                                        + " callback_url: 'https://t.example/'}"))
+                .contains(
+                        "starts with SK",
+                        "one of api_key_secret",
+                        "needs auth_token",
+                        "expected 5s to 10m");
     }
 }
