@@ -48,12 +48,36 @@ final class TutorialsIT {
         follow("on-call.md");
     }
 
+    @Test
+    @Tag("long")
+    void anAlertReachesSlackAndAMailbox() throws Exception {
+        try (var providers = new SlackAndMailServers()) {
+            run(
+                    Files.readString(DOCS.resolve("slack-and-email.md"))
+                            .replace("https://hooks.slack.com", providers.slackUrl())
+                            .replace("smtp.example.org:587", providers.smarthost())
+                            .replace("smtp_require_tls: true", "smtp_require_tls: false"));
+            String title = "[FIRING:1] BackupFailed (db1)";
+            assertThat(providers.slackMessages)
+                    .hasSize(2)
+                    .last()
+                    .asString()
+                    .contains(title, "The nightly backup failed");
+            assertThat(providers.smtpLines)
+                    .contains("RCPT TO:<ops@example.org>")
+                    .containsOnlyOnce("Subject: " + title);
+        }
+    }
+
     private void follow(String page) throws IOException, InterruptedException {
+        run(Files.readString(DOCS.resolve(page)));
+    }
+
+    private void run(String tutorial) throws IOException, InterruptedException {
         var script =
                 new StringBuilder("trap 'kill -9 $(jobs -p) 2>/dev/null || true; wait' EXIT\n");
         var expected = new ArrayList<String>();
-        for (MatchResult block :
-                FENCE.matcher(Files.readString(DOCS.resolve(page))).results().toList()) {
+        for (MatchResult block : FENCE.matcher(tutorial).results().toList()) {
             String text = block.group(2);
             switch (block.group(1)) {
                 case "yaml" ->
@@ -61,7 +85,7 @@ final class TutorialsIT {
                                 folder.resolve(text.lines().findFirst().orElseThrow().substring(2)),
                                 text);
                 case "sh" -> script.append(text);
-                default -> expected.add(text);
+                default -> expected.add(withoutTimes(text));
             }
         }
         Path output = folder.resolve("output.txt");
@@ -72,13 +96,20 @@ final class TutorialsIT {
                         .redirectOutput(output.toFile());
         builder.environment()
                 .merge("PATH", installLauncher().toString(), (path, bin) -> bin + ":" + path);
+        builder.environment().put("TZ", "UTC");
         Process shell = builder.start();
         if (!shell.waitFor(5, TimeUnit.MINUTES)) {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
         }
         assertThat(shell.waitFor()).as(Files.readString(output)).isZero();
-        assertThat(Files.readString(output)).contains(expected);
+        assertThat(withoutTimes(Files.readString(output))).contains(expected);
+    }
+
+    /// Masks times, which have a date if they are on another day, and durations.
+    private static String withoutTimes(String text) {
+        return text.replaceAll(
+                "(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d:\\d\\d UTC|\\d+(\\.\\d+)?s\\b", "TIME");
     }
 
     private Path installLauncher() throws IOException {
