@@ -161,21 +161,11 @@ final class SmtpLogin {
                 ACCEPTED);
     }
 
-    private void login(String password) throws MessagingException, UnusableException {
-        String prompt = challenge("AUTH LOGIN");
-        while (true) {
-            String asked =
-                    new String(Base64.getMimeDecoder().decode(prompt), StandardCharsets.UTF_8)
-                            .toLowerCase(Locale.ROOT);
-            switch (asked) {
-                case "username:" -> prompt = challenge(base64(login.user()));
-                case "password:" -> {
-                    server.issueCommand(base64(password), ACCEPTED);
-                    return;
-                }
-                default -> throw new UnusableException("unexpected server challenge in LOGIN");
-            }
-        }
+    /// Servers word their two prompts differently, so only the order counts.
+    private void login(String password) throws MessagingException {
+        server.issueCommand("AUTH LOGIN", CHALLENGE);
+        server.issueCommand(base64(login.user()), CHALLENGE);
+        server.issueCommand(base64(password), ACCEPTED);
     }
 
     /// Sends a command and returns the server's challenge.

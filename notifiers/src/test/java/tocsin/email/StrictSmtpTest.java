@@ -94,6 +94,16 @@ final class StrictSmtpTest {
     }
 
     @Test
+    void theWordingOfLoginPromptsDoesNotMatter() throws Exception {
+        start(false);
+        String login = "to: a@x.test\nauth_username: me\nauth_password: ";
+        assertThat(notifier(login + "hunter2").send(ALERT)).isInstanceOf(Delivered.class);
+        assertThat(notifier(login + "wrong").send(ALERT))
+                .isInstanceOfSatisfying(
+                        Refused.class, refused -> assertThat(refused.cause()).contains("535"));
+    }
+
+    @Test
     void smtpUtf8IsUsedOnlyWhenNeeded() throws Exception {
         start(true);
         assertThat(deliver(notifier("to: Jörg <a@x.test>"), ALERT)).containsEntry("utf8", false);

@@ -8,7 +8,7 @@ import email.policy
 import json
 import sys
 
-from aiosmtpd.smtp import SMTP
+from aiosmtpd.smtp import SMTP, AuthResult
 
 
 def defects(raw, mail, utf8):
@@ -54,9 +54,14 @@ class Handler:
         return "250 queued"
 
 
+def authenticate(server, session, envelope, mechanism, data):
+    return AuthResult(success=(data.login, data.password) == (b"me", b"hunter2"), handled=False)
+
+
 async def main():
     loop, handler = asyncio.get_running_loop(), Handler()
     options = dict(hostname="test", data_size_limit=200_000, enable_SMTPUTF8=sys.argv[1] == "true")
+    options.update(authenticator=authenticate, auth_require_tls=False, auth_exclude_mechanism=["PLAIN"])
     server = await loop.create_server(lambda: SMTP(handler, **options), "127.0.0.1", 0)
     print(server.sockets[0].getsockname()[1], flush=True)
     await loop.run_in_executor(None, sys.stdin.read)
