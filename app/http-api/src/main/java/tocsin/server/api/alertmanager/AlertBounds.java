@@ -2,14 +2,14 @@ package tocsin.server.api.alertmanager;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import tocsin.alert.Alert;
+import tocsin.alert.AlertPool.Description;
 import tocsin.labels.Labels;
 
 import java.util.Optional;
 
-/// Size limits for one posted alert, which protect every member's memory. A larger alert is
-/// rejected, because truncation would change its identity. Sizes are in UTF-8 bytes, and zero means
-/// no limit.
+/// Size limits for one posted alert, which protect every member's memory. [AlertText] shortens what
+/// is too long, except for labels: that would change the alert's identity. Sizes are in UTF-8
+/// bytes, and zero means no limit.
 ///
 /// @param maxLabels applies separately to labels and annotations
 /// @param maxBytes applies to labels, annotations and the generator URL together
@@ -43,17 +43,14 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
 
     /// The first limit that an alert exceeds. Text is encoded only if it is long enough to exceed
     /// one.
-    Optional<Excess> excess(Alert alert) {
+    Optional<Excess> excess(Description alert) {
         int max = Math.max(alert.labels().size(), alert.annotations().size());
         if (maxLabels > 0 && max > maxLabels) {
             return Optional.of(
                     new Excess(
                             Bound.LABELS,
-                            "%d labels and %d annotations; the limit for each is %d (--alerts.max-labels)"
-                                    .formatted(
-                                            alert.labels().size(),
-                                            alert.annotations().size(),
-                                            maxLabels)));
+                            "%d labels; the limit is %d (--alerts.max-labels)"
+                                    .formatted(max, maxLabels)));
         }
         return excess("label", alert.labels())
                 .or(() -> excess("annotation", alert.annotations()))
@@ -90,12 +87,12 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
         return Optional.empty();
     }
 
-    private Optional<Excess> excessOfAll(Alert alert) {
+    private Optional<Excess> excessOfAll(Description alert) {
         if (maxBytes > 0 && chars(alert) * BYTES_PER_CHAR > maxBytes && bytes(alert) > maxBytes) {
             return Optional.of(
                     new Excess(
                             Bound.SIZE,
-                            "labels, annotations and generatorURL have %d bytes; the limit is %d (--alerts.max-size-bytes)"
+                            "the alert has %d bytes; the limit is %d (--alerts.max-size-bytes)"
                                     .formatted(bytes(alert), maxBytes)));
         }
         return Optional.empty();
@@ -105,7 +102,7 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
         return max > 0 && text.length() * BYTES_PER_CHAR > max && bytes(text) > max;
     }
 
-    private static long chars(Alert alert) {
+    private static long chars(Description alert) {
         return chars(alert.labels()) + chars(alert.annotations()) + alert.generatorUrl().length();
     }
 
@@ -117,11 +114,11 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
         return chars;
     }
 
-    private static long bytes(Alert alert) {
+    private static long bytes(Description alert) {
         return bytes(alert.labels()) + bytes(alert.annotations()) + bytes(alert.generatorUrl());
     }
 
-    private static long bytes(Labels labels) {
+    static long bytes(Labels labels) {
         long bytes = 0;
         for (int i = 0; i < labels.size(); i++) {
             bytes += bytes(labels.name(i)) + bytes(labels.value(i));
@@ -129,7 +126,7 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
         return bytes;
     }
 
-    private static long bytes(String text) {
+    static long bytes(String text) {
         return text.getBytes(UTF_8).length;
     }
 }

@@ -96,6 +96,7 @@ public final class AlertPostHandler implements FastPathHandler {
         List<Alert> alerts = posted.alerts();
         metrics.received(alerts, alerting.now());
         metrics.refused(posted.rejections());
+        metrics.truncated(posted.truncated());
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.rejections().lines();
         if (leftOut > 0) {

@@ -31,6 +31,7 @@ final class AlertPosts {
     private final AlertPool pool;
     private final List<Alert> alerts = new ArrayList<>();
     private final Rejections rejections;
+    private int truncated;
 
     private AlertPosts(
             Instant now,
@@ -48,7 +49,9 @@ final class AlertPosts {
     }
 
     /// The valid alerts of a body, and the reasons for rejecting the others.
-    record Posted(List<Alert> alerts, Rejections rejections) {}
+    ///
+    /// @param truncated the number of valid alerts whose text was shortened
+    record Posted(List<Alert> alerts, Rejections rejections, int truncated) {}
 
     /// Reads a body.
     ///
@@ -72,7 +75,7 @@ final class AlertPosts {
         for (int i = 0; i < read.size(); i++) {
             posts.accept(i, read.get(i));
         }
-        return new Posted(posts.alerts, posts.rejections);
+        return new Posted(posts.alerts, posts.rejections, posts.truncated);
     }
 
     private void accept(int index, Post post) {
@@ -108,14 +111,22 @@ final class AlertPosts {
         boolean timedOut = post.endsAt.isEmpty();
         Description description =
                 known != null && isRefresh(known, labels, post) ? known : describe(labels, post);
-        var alert = new Alert(description, startsAt, endsAt, now, timedOut);
-        Optional<AlertBounds.Excess> excess = bounds.excess(alert);
-        if (excess.isPresent()) {
-            rejections.oversized(index, alert, excess.get());
-            return;
+        if (bounds.excess(description).isPresent()) {
+            Optional<AlertBounds.Excess> ofLabels =
+                    bounds.excess(new Description(labels, Labels.EMPTY, ""));
+            if (ofLabels.isPresent()) {
+                rejections.oversized(index, labels, ofLabels.get());
+                return;
+            }
+            description = AlertText.fit(description, bounds);
+            truncated++;
         }
         // Only accepted alerts enter the pool: nothing would remove a rejected one.
-        Description pooled = pool.keep(alert.labels(), alert.annotations(), alert.generatorUrl());
+        Description pooled =
+                pool.keep(
+                        description.labels(),
+                        description.annotations(),
+                        description.generatorUrl());
         alerts.add(
                 new Alert(pooled, startsAt, endsAt, now, timedOut)
                         .withOffsets(offset(start), offset(post.endsAt)));

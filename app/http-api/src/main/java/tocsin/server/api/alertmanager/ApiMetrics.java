@@ -14,6 +14,7 @@ public final class ApiMetrics {
     private final Counter received;
     private final Counter invalid;
     private final Counter oversized;
+    private final Counter truncated;
 
     /// Registers the metrics.
     public ApiMetrics(PrometheusRegistry registry) {
@@ -38,6 +39,11 @@ public final class ApiMetrics {
                         .help("Alerts rejected for exceeding a size limit.")
                         .labelNames("reason")
                         .register(registry);
+        truncated =
+                Counter.builder()
+                        .name("tocsin_alerts_truncated_total")
+                        .help("Posted alerts whose text was shortened to a size limit.")
+                        .register(registry);
         for (Bound bound : Bound.values()) {
             oversized.initLabelValues(bound.word());
         }
@@ -50,6 +56,10 @@ public final class ApiMetrics {
         }
         received.labelValues("resolved", "v2").inc(resolved);
         received.labelValues("firing", "v2").inc(alerts.size() - resolved);
+    }
+
+    void truncated(int alerts) {
+        truncated.inc(alerts);
     }
 
     /// Oversized alerts also count as invalid.

@@ -45,10 +45,10 @@ final class Rejections {
     }
 
     /// Records an oversized alert, with its position in the request.
-    void oversized(int index, Alert alert, Excess excess) {
+    void oversized(int index, Labels alert, Excess excess) {
         oversized.merge(excess.bound(), 1, Integer::sum);
-        listener.rejected(Reason.ALERT_TOO_LARGE, alert.labels(), excess.message());
-        add("alert %d %s: %s".formatted(index, Excerpts.labels(alert.labels()), excess.message()));
+        listener.rejected(Reason.ALERT_TOO_LARGE, alert, excess.message());
+        add("alert %d %s: %s".formatted(index, Excerpts.labels(alert), excess.message()));
     }
 
     int count() {

@@ -4,25 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.alert.Alert;
+import tocsin.alert.AlertPool.Description;
 import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.AlertBounds.Bound;
 import tocsin.server.api.alertmanager.AlertBounds.Excess;
 
-import java.time.Instant;
+import java.util.Random;
 import java.util.TreeMap;
 
 /// The error messages for oversized alerts.
 class AlertBoundsTest {
-    private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-
-    private static Alert alert(Labels labels, Labels annotations) {
-        return new Alert(labels, annotations, NOW, NOW, NOW, "", false);
+    private static Description alert(Labels labels, Labels annotations) {
+        return new Description(labels, annotations, "");
     }
 
-    private static String errors(AlertBounds bounds, Alert alert) {
+    private static String errors(AlertBounds bounds, Description alert) {
         var rejections = new Rejections((_, _, _) -> {});
-        bounds.excess(alert).ifPresent(excess -> rejections.oversized(7, alert, excess));
+        bounds.excess(alert).ifPresent(excess -> rejections.oversized(7, alert.labels(), excess));
         return String.join("\n", rejections.lines());
     }
 
@@ -57,8 +55,49 @@ class AlertBoundsTest {
                         "alert 7 {alertname=\"two\\nlines\", a=\""
                                 + "x".repeat(60)
                                 + "…\", l0=\"1\", l1=\"1\", l2=\"1\", l3=\"1\", … 6 more}: 12"
-                                + " labels and 0 annotations; the limit for each is 5"
+                                + " labels; the limit is 5"
                                 + " (--alerts.max-labels)");
+    }
+
+    @Test
+    void anyTextIsMadeToFit() {
+        var random = new Random(1);
+        for (int run = 0; run < 2_000; run++) {
+            var bounds =
+                    new AlertBounds(
+                            random.nextInt(6),
+                            random.nextInt(30),
+                            random.nextInt(90),
+                            2 * random.nextInt(200));
+            var texts = new TreeMap<String, String>();
+            for (int i = random.nextInt(8); i > 0; i--) {
+                texts.put("n".repeat(1 + random.nextInt(40)), "é🔔x".repeat(random.nextInt(30)));
+            }
+            var posted =
+                    new Description(
+                            Labels.of("a", "1"), Labels.of(texts), "/".repeat(random.nextInt(300)));
+            Description fitted = AlertText.fit(posted, bounds);
+            assertThat(bounds.excess(fitted)).isEmpty();
+            assertThat(fitted.annotations().toMap().toString()).doesNotContain("\uFFFD");
+        }
+    }
+
+    @Test
+    void whatIsCutOrLeftOutIsNoted() {
+        var posted =
+                new Description(
+                        Labels.of("a", "1"),
+                        Labels.of("b", "x".repeat(500), "c", "1", "d", "2", "summary", "Down"),
+                        "/".repeat(900));
+        assertThat(AlertText.fit(posted, new AlertBounds(3, 0, 70, 1_000)).annotations())
+                .isEqualTo(
+                        Labels.of(
+                                "b",
+                                "x".repeat(40) + "... [truncated from 500 bytes]",
+                                "summary",
+                                "Down",
+                                "tocsin_omitted",
+                                "2 annotations and the generatorURL did not fit the size limits"));
     }
 
     @Test
@@ -76,7 +115,7 @@ class AlertBoundsTest {
         for (int i = 0; i < 50; i++) {
             rejections.invalid(Labels.EMPTY, "x".repeat(5_000));
         }
-        Alert alert = alert(Labels.of("a", "1"), Labels.EMPTY);
+        Labels alert = Labels.of("a", "1");
         rejections.oversized(50, alert, new Excess(Bound.SIZE, "large"));
         assertThat(rejections.count()).isEqualTo(51);
         assertThat(rejections.lines()).hasSize(21).last().isEqualTo("31 more alerts rejected");

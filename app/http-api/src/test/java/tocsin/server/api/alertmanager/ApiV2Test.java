@@ -116,23 +116,27 @@ class ApiV2Test {
     }
 
     @Test
-    void anOversizedAlertIsRejectedAndTheOthersAreAccepted() throws Exception {
+    void aLongAnnotationIsCutAndItsAlertIsAccepted() throws Exception {
         // Exactly at the limit: 9 + 1 bytes for the label and 1 + 190 for the annotation.
         String largest = alert("B", "é".repeat(95));
         String tooLarge = alert("CC", "é".repeat(95));
-        assertThat(post("/alerts", "[" + largest + "]").statusCode()).isEqualTo(200);
+        assertThat(post("/alerts", "[" + largest + "," + tooLarge + "]").statusCode())
+                .isEqualTo(200);
+        assertThat(alerting.alerts)
+                .extracting(alert -> alert.annotations().get("a"))
+                .containsExactly("é".repeat(95), "é".repeat(79) + "... [truncated from 190 bytes]");
+    }
 
+    @Test
+    void anOversizedLabelRejectsOnlyItsAlert() throws Exception {
         HttpResponse<String> response =
-                post("/alerts", "[" + alert("A", "") + "," + tooLarge + "]");
-
+                post("/alerts", "[" + alert("A", "") + "," + alert("C".repeat(191), "") + "]");
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body())
-                .isEqualTo(
-                        "\"alert 1 {alertname=\\\"CC\\\"}: labels, annotations and generatorURL"
-                            + " have 202 bytes; the limit is 201 (--alerts.max-size-bytes)\"\n");
+                .contains("alert 1 ", "has 191 bytes; the limit is 190 (--alerts.max-value-bytes)");
         assertThat(alerting.alerts)
                 .extracting(alert -> alert.labels().get("alertname"))
-                .containsExactly("B", "A");
+                .containsExactly("A");
     }
 
     @Test
@@ -144,7 +148,7 @@ class ApiV2Test {
                         [{"labels":{"alertname":"A","b":"1","c":"2","d":"3"}}]
                         """);
         assertThat(response.statusCode()).isEqualTo(400);
-        assertThat(response.body()).contains("4 labels and 0 annotations; the limit for each is 3");
+        assertThat(response.body()).contains("4 labels; the limit is 3");
         assertThat(alerting.alerts).isEmpty();
         CounterSnapshot refused =
                 (CounterSnapshot) metrics.scrape("tocsin_alerts_oversized"::equals).get(0);
