@@ -74,8 +74,8 @@ final class DeliveryEventRecorder {
             warn(key, plan.selection(), attempts)
                     .addKeyValue("err", error)
                     .log(
-                            "Notification delivered, but writing the notification log failed; it"
-                                    + " may be sent again");
+                            "Notification delivered, but not yet durable in the notification log; a"
+                                    + " crash now may repeat it");
         }
         if (step.state().phase() instanceof DeliveryState.WaitingForPeers(var wait)) {
             waiting(key, plan.selection(), wait);

@@ -117,7 +117,10 @@ final class Confirmation {
         } else if (diskError != null) {
             result.complete(new WriteResult.Failed(String.valueOf(diskError.getMessage())));
         } else if (timedOut) {
-            result.complete(new WriteResult.Failed("timed out waiting for the disk"));
+            result.complete(
+                    new WriteResult.Failed(
+                            "the write is taking too long: this member is short of CPU, or its disk"
+                                    + " is slow"));
         }
     }
 

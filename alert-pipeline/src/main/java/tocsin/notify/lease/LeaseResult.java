@@ -25,7 +25,7 @@ public sealed interface LeaseResult {
                     reason == WriteResult.Reason.TIMEOUT
                             ? "no peer confirmed the lease in time"
                             : "no peer could store the lease";
-            case DiskError(var error) -> "the lease could not be persisted: " + error;
+            case DiskError(var error) -> "the lease is not durable: " + error;
         };
     }
 }

@@ -131,4 +131,13 @@ final class MemoryBudgetTest {
         assertThat(budget.pool(MemoryUse.RULE_STATE).fits("canary", 1_000, Admission.ESSENTIAL))
                 .isTrue();
     }
+
+    @Test
+    void aRefusalNamesTheLimitThatWasExceeded() {
+        var small = new MemoryPool(MemoryBudget.unlimited(), MemoryUse.REQUESTS, 100 << 20);
+        assertThatThrownBy(() -> small.lease().grow(90 << 20))
+                .hasMessageContaining("90 MiB are needed, over the limit of 75 MiB");
+        small.lease().grow(60 << 20);
+        assertThatThrownBy(() -> small.lease().grow(60 << 20)).hasMessageContaining("other work");
+    }
 }

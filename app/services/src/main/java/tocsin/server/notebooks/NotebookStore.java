@@ -122,7 +122,7 @@ public final class NotebookStore {
         return map.write(id, List.of(revision))
                 .thenApply(result ->
                         result instanceof WriteResult.Failed(String reason)
-                                ? new Outcome.Rejected("Writing to disk failed: " + reason)
+                                ? new Outcome.Rejected("The change is not durable: " + reason)
                                 : new Outcome.Written());
     }
 
