@@ -44,6 +44,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private long order;
     private boolean closed;
     private final AtomicLong refused = new AtomicLong();
+    private final Stalls stalls = new Stalls();
     private volatile long failed;
     private volatile long busyNanos;
 
@@ -136,6 +137,16 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         }
     }
 
+    /// How long the current task has been running; zero below a second. Thread-safe.
+    public Duration currentStall() {
+        return stalls.current(System.nanoTime());
+    }
+
+    /// Like [#currentStall], for the longest task of about the last five minutes.
+    public Duration recentStall() {
+        return stalls.recent(System.nanoTime());
+    }
+
     /// Returns the current statistics.
     public Load load() {
         lock.lock();
@@ -194,6 +205,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private void turn(Runnable task) {
         turn = Instant.now();
         long started = System.nanoTime();
+        stalls.began(started);
         try {
             task.run();
         } catch (Exception | StackOverflowError e) {
@@ -201,7 +213,9 @@ public final class LoopThread implements EventLoop, AutoCloseable {
             failed = failures;
             LOG.error("a task failed on loop {}", thread.getName(), e);
         }
-        busy += System.nanoTime() - started;
+        long ended = System.nanoTime();
+        stalls.ended(ended);
+        busy += ended - started;
         busyNanos = busy;
     }
 

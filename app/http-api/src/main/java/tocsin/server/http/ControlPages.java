@@ -14,6 +14,7 @@ import tocsin.metering.internal.RequestMemory;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The liveness, readiness and reload endpoints.
 @Path("/-")
@@ -21,14 +22,21 @@ import java.util.Optional;
 public final class ControlPages {
     private final Reloading reloading;
     private final HealthCheckRegistry readiness;
+    private final Supplier<Optional<String>> warning;
 
     /// The endpoints of a server that is always ready.
     public ControlPages(Reloading reloading) {
-        this(reloading, new HealthCheckRegistry());
+        this(reloading, new HealthCheckRegistry(), Optional::empty);
     }
 
     /// The endpoints of a server that is ready while all checks in `readiness` pass.
-    public ControlPages(Reloading reloading, HealthCheckRegistry readiness) {
+    ///
+    /// @param warning a problem that the liveness page shows without failing
+    public ControlPages(
+            Reloading reloading,
+            HealthCheckRegistry readiness,
+            Supplier<Optional<String>> warning) {
+        this.warning = warning;
         this.reloading = reloading;
         this.readiness = readiness;
     }
@@ -56,7 +64,7 @@ public final class ControlPages {
     @GET
     @Path("healthy")
     public Response healthy() {
-        return ok("OK");
+        return ok(warning.get().map(text -> "OK\n" + text + "\n").orElse("OK"));
     }
 
     /// Liveness, without a body.

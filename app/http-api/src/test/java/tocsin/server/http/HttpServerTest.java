@@ -150,13 +150,13 @@ class HttpServerTest {
         try (var server =
                 LoopbackServer.start(
                         "",
-                        List.of(new ControlPages(() -> {}, checks)),
+                        List.of(new ControlPages(() -> {}, checks, () -> Optional.of("stalled"))),
                         new PrometheusRegistry())) {
             HttpResponse<String> ready = send(server, "GET", "/-/ready");
             assertThat(ready.statusCode()).isEqualTo(503);
             assertThat(ready.body()).isEqualTo("writes are not durable: disk 100% full\n");
             assertThat(send(server, "HEAD", "/-/ready").statusCode()).isEqualTo(503);
-            assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK");
+            assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK\nstalled\n");
             error.set(Optional.empty());
             assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
         }

@@ -22,7 +22,8 @@ public record ConsolePart(
         MeshPart mesh,
         MemberModes modes,
         Supplier<List<Labels>> sourcesOverLimit,
-        BooleanSupplier teamsAreOpen) {
+        BooleanSupplier teamsAreOpen,
+        List<LoopThread> loops) {
     private static final int LOOP_LIMIT = 10_000;
 
     public static ConsolePart open(
@@ -35,13 +36,15 @@ public record ConsolePart(
                 mesh,
                 member.pipeline().modes(),
                 member::sourcesOverLimit,
-                teamsAreOpen);
+                teamsAreOpen,
+                lifecycle.open(LoopThread.class));
     }
 
     public List<Banner.Check> checks() {
         return List.of(
                 this::unreachablePeers,
                 this::failingDisk,
+                this::stalledLoop,
                 this::mixedModes,
                 this::tooManySources,
                 this::openTeams);
@@ -85,6 +88,10 @@ public record ConsolePart(
         return mesh.diskError()
                 .map(error ->
                         Notice.critical("This member cannot write to disk: " + error, "cluster"));
+    }
+
+    private Optional<Notice> stalledLoop() {
+        return StalledLoops.recently(loops).map(text -> Notice.warning(text, "status"));
     }
 
     private Optional<Notice> mixedModes() {

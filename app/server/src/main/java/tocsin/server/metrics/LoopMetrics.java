@@ -52,6 +52,17 @@ public final class LoopMetrics {
                 "tocsin_loop_busy_seconds_total",
                 "Event loop busy time; a rate of 1 is saturation.",
                 load -> load.busyNanos() / 1e9);
+        GaugeWithCallback.builder()
+                .name("tocsin_loop_stall_seconds")
+                .help(
+                        "Longest task of the last five minutes, even if unfinished; 0 below a"
+                                + " second.")
+                .labelNames("loop")
+                .callback(gauge ->
+                        loops.forEach(loop ->
+                                gauge.call(
+                                        loop.recentStall().toMillis() / 1e3, loop.load().name())))
+                .register(registry);
     }
 
     private static void gauge(

@@ -11,6 +11,7 @@ import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Rosters;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.ShadowedRules;
+import tocsin.server.adapters.StalledLoops;
 import tocsin.server.api.tocsin.OnCallTokens;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.environment.AlertmanagersPart;
@@ -155,7 +156,11 @@ public final class Assembly {
         readiness.register("durability", new DurabilityCheck(member.mesh()::diskError));
         HttpSettings web = WebSetup.settings(options.web()).withMemory(budget);
         List<Object> pages =
-                routes.pages(external, web.prefix(), new ControlPages(reloader, readiness));
+                routes.pages(
+                        external,
+                        web.prefix(),
+                        new ControlPages(
+                                reloader, readiness, () -> StalledLoops.now(console.loops())));
         member.awaitPeers();
         HttpServer http = lifecycle.opened("http", WebSetup.listen(web, security, pages, registry));
         if (options.web().probeListen().isPresent()) {
