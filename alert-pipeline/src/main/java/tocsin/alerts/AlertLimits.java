@@ -70,6 +70,11 @@ public final class AlertLimits {
     private final Map<String, Set<Fingerprint>> names = new HashMap<>();
     private final Set<String> counted = new HashSet<>();
     private final Set<String> fullNames = new HashSet<>();
+
+    /// The names that were found full at [#sweptAt], and whose alerts have not changed since.
+    private final Set<String> swept = new HashSet<>();
+
+    private Instant sweptAt = Instant.EPOCH;
     private boolean full;
     private int firing;
     private Instant countedAt = Instant.EPOCH;
@@ -201,6 +206,7 @@ public final class AlertLimits {
 
     /// Updates the reservation of a new or changed alert.
     void reserve(Tracked entry) {
+        swept.remove(entry.alert().name());
         int bytes = size(entry.alert());
         bounds.memory().add(entry.alert().name(), (long) bytes - entry.reservedBytes);
         entry.reservedBytes = bytes;
@@ -247,6 +253,13 @@ public final class AlertLimits {
         Set<Fingerprint> bucket = names.get(name);
         if (bounds.perName() <= 0 || bucket == null || bucket.size() < bounds.perName()) {
             return true;
+        }
+        if (!now.equals(sweptAt)) {
+            swept.clear();
+            sweptAt = now;
+        }
+        if (!swept.add(name)) {
+            return false;
         }
         bucket.removeIf(id -> {
             Alert alert = store.get(id);

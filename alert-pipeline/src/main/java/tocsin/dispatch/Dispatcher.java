@@ -40,6 +40,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private final DispatchMetrics metrics;
     private final GroupIndex groups = new GroupIndex();
     private final GroupingRecorder joined;
+    private final FlushQueue flushes;
     private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
     private Route tree;
     private boolean open;
@@ -74,6 +75,7 @@ public final class Dispatcher implements AlertStore.Listener {
         this.tree = tree;
         this.metrics = new DispatchMetrics(registry, groups::size);
         this.joined = new GroupingRecorder(parts.loop(), parts.recorder());
+        this.flushes = new FlushQueue(parts.loop(), this::flushMatched);
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
@@ -83,6 +85,11 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Calls the listener with an expired alert just before each of its groups flushes it.
     public void onExpiry(Consumer<Alert> listener) {
         expiryListeners.add(listener);
+    }
+
+    /// Sets work that a flush needs for each of its alerts, and that can be done in earlier tasks.
+    public void beforeFlush(Consumer<Alert> work) {
+        flushes.matchWith(work);
     }
 
     /// Starts flushing. Overdue groups are flushed at once.
@@ -368,6 +375,13 @@ public final class Dispatcher implements AlertStore.Listener {
     }
 
     private void flush(Group group, Instant nominal) {
+        flushes.add(group, nominal);
+    }
+
+    private void flushMatched(Group group, Instant nominal) {
+        if (groups.get(group.id()) != group) {
+            return;
+        }
         regroup(group);
         if (group.isEmpty()) {
             return;

@@ -7,6 +7,7 @@ import tocsin.alerts.Tracked;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
+import tocsin.labels.internal.MatcherIndex;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,13 @@ import java.util.function.Predicate;
 public final class Inhibitor {
     private static final Roles NONE = new Roles(List.of(), List.of());
 
+    /// From this many sources on, a search among them is not repeated at the same instant. All may
+    /// have expired, be exempt or belong to other teams.
+    private static final int MANY_SOURCES = 64;
+
     private final List<RuleSources> rules;
+    private final MatcherIndex<RuleSources> bySource;
+    private final MatcherIndex<RuleSources> byTarget;
     private final Predicate<Alert> exempt;
     private final FingerprintMap<Roles> roles = new FingerprintMap<>();
     private final Map<Roles, Roles> equalRoles = new HashMap<>();
@@ -37,11 +44,17 @@ public final class Inhibitor {
         private final Map<List<String>, Map<Fingerprint, Tracked>> pure = new HashMap<>();
         private final Map<List<String>, Map<Fingerprint, Tracked>> bothSided = new HashMap<>();
 
+        private final Map<Search, Optional<Fingerprint>> searched = new HashMap<>();
+        private Instant searchedAt = Instant.EPOCH;
+
+        private record Search(boolean bothSided, List<String> common, String team) {}
+
         private RuleSources(InhibitRule rule) {
             this.rule = rule;
         }
 
         private void observe(Tracked tracked, boolean resolved) {
+            searched.clear();
             Alert alert = tracked.alert();
             var sources = rule.isTarget(alert.labels()) ? bothSided : pure;
             List<String> common = rule.common(alert.labels());
@@ -63,11 +76,27 @@ public final class Inhibitor {
             if (pure.isEmpty() && bothSided.isEmpty()) {
                 return Optional.empty();
             }
-            List<String> common = rule.common(target);
-            Optional<Fingerprint> found = firing(pure.get(common), target, now, exempt);
+            Optional<Fingerprint> found = search(false, target, now, exempt);
             return found.isPresent() || bothSided.isEmpty() || rule.isSource(target)
                     ? found
-                    : firing(bothSided.get(common), target, now, exempt);
+                    : search(true, target, now, exempt);
+        }
+
+        private Optional<Fingerprint> search(
+                boolean amongTargets, Labels target, Instant now, Predicate<Alert> exempt) {
+            List<String> common = rule.common(target);
+            Map<Fingerprint, Tracked> sources = (amongTargets ? bothSided : pure).get(common);
+            if (sources == null || sources.size() < MANY_SOURCES) {
+                return firing(sources, target, now, exempt);
+            }
+            if (!now.equals(searchedAt)) {
+                searched.clear();
+                searchedAt = now;
+            }
+            String team = rule.ownTeamOnly().map(teams -> target.get(teams.name())).orElse("");
+            return searched.computeIfAbsent(
+                    new Search(amongTargets, common, team),
+                    _ -> firing(sources, target, now, exempt));
         }
 
         private Optional<Fingerprint> firing(
@@ -99,6 +128,13 @@ public final class Inhibitor {
         var withSources = new ArrayList<RuleSources>(rules.size());
         rules.forEach(rule -> withSources.add(new RuleSources(rule)));
         this.rules = List.copyOf(withSources);
+        this.bySource = MatcherIndex.of(withSources, each -> each.rule.source());
+        this.byTarget = MatcherIndex.of(withSources, each -> each.rule.target());
+    }
+
+    /// Whether an alert is on the source side of any rule.
+    public boolean isSource(Labels alert) {
+        return bySource.candidates(alert).stream().anyMatch(each -> each.rule.isSource(alert));
     }
 
     /// Records a new, changed or resolved alert. Refreshes need not be reported.
@@ -140,8 +176,12 @@ public final class Inhibitor {
         }
         var found =
                 new Roles(
-                        rules.stream().filter(rule -> rule.rule.isSource(labels)).toList(),
-                        rules.stream().filter(rule -> rule.rule.isTarget(labels)).toList());
+                        bySource.candidates(labels).stream()
+                                .filter(rule -> rule.rule.isSource(labels))
+                                .toList(),
+                        byTarget.candidates(labels).stream()
+                                .filter(rule -> rule.rule.isTarget(labels))
+                                .toList());
         Roles shared = equalRoles.computeIfAbsent(found, same -> same);
         roles.put(labels.fingerprintBits(), shared);
         return shared;

@@ -224,6 +224,7 @@ public final class AlertPipeline {
                                 settings.alerts().memory()),
                         new MutedResolutions(entries),
                         registry);
+        dispatcher.beforeFlush(this::cacheMuting);
         notifications.revive(this::revive);
         notifications.holdResolutions(isolation::resolutionWaitsUntil);
         holds.onResumed(this::flushAsNew);
@@ -342,7 +343,13 @@ public final class AlertPipeline {
     }
 
     private boolean isSource(Labels alert) {
-        return config.inhibitRules().stream().anyMatch(rule -> rule.isSource(alert));
+        return inhibitor.isSource(alert);
+    }
+
+    private void cacheMuting(Alert alert) {
+        if (inhibitor.muting(alert.labels(), loop.now()).isEmpty()) {
+            silences.muting(alert.labels(), loop.now());
+        }
     }
 
     private Views.Current current() {

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
 import tocsin.loop.EventLoop;
+import tocsin.loop.internal.Slices;
 import tocsin.silence.Silence;
 
 import java.time.Instant;
@@ -14,18 +15,20 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/// Pipeline metrics, with Alertmanager's names. Alerts are counted during a scrape, in batches so
-/// that the loop is not blocked. If the loop does not respond within a second, the previous counts
-/// are reported.
+/// Pipeline metrics, with Alertmanager's names. Alerts are counted during a scrape, in slices so
+/// that the loop is not blocked. If the loop does not respond in time, the previous counts are
+/// reported.
 final class PipelineMetrics {
     private static final long TIMEOUT_MILLIS = 1_000;
-    private static final int BATCH_SIZE = 1_000;
+    private static final long COUNT_TIMEOUT_MILLIS = 3_000;
 
     private final EventLoop loop;
     private final Views views;
@@ -79,7 +82,9 @@ final class PipelineMetrics {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
-            return last.counts();
+            last =
+                    new Counted(
+                            last.counts(), TimeUnit.NANOSECONDS.toSeconds(loop.monotonicNanos()));
         }
         return last.counts();
     }
@@ -98,12 +103,15 @@ final class PipelineMetrics {
 
     private int suppressed(List<Alert> firing)
             throws InterruptedException, ExecutionException, TimeoutException {
-        int muted = 0;
-        for (int from = 0; from < firing.size(); from += BATCH_SIZE) {
-            List<Alert> batch = firing.subList(from, Math.min(firing.size(), from + BATCH_SIZE));
-            muted += ask(() -> views.muted(batch));
+        var muted = new AtomicInteger();
+        CompletableFuture<Void> counting =
+                ask(() -> Slices.inParts(loop, firing, some -> muted.addAndGet(views.muted(some))));
+        try {
+            counting.get(COUNT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } finally {
+            counting.cancel(false);
         }
-        return muted;
+        return muted.get();
     }
 
     private void reportAlerts(GaugeWithCallback.Callback gauge) {

@@ -5,6 +5,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
+import tocsin.labels.internal.MatcherIndex;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ public final class Route {
     private static final Duration GROUP_INTERVAL = Duration.ofMinutes(5);
     private static final Duration REPEAT_INTERVAL = Duration.ofHours(4);
 
+    /// Fewer children are tried faster than they are looked up.
+    private static final int MIN_INDEXED = 8;
+
     private final String id;
     private final String key;
     private final int ordinal;
@@ -38,6 +42,7 @@ public final class Route {
     private final List<String> activeTimeIntervals;
     private final Map<String, String> labels;
     private final List<Route> children;
+    private final Optional<MatcherIndex<Route>> childIndex;
     private final Optional<String> tenantLabel;
 
     /// Builds the tree from its configuration.
@@ -107,6 +112,10 @@ public final class Route {
             below.add(new Route(child, Optional.of(this), below.size(), seen, this.tenantLabel));
         }
         this.children = List.copyOf(below);
+        this.childIndex =
+                below.size() < MIN_INDEXED
+                        ? Optional.empty()
+                        : Optional.of(MatcherIndex.of(below, Route::matchers));
     }
 
     private static boolean hasOneValue(RouteSpec spec, String label) {
@@ -128,7 +137,7 @@ public final class Route {
             return false;
         }
         int before = reached.size();
-        for (Route child : children) {
+        for (Route child : childIndex.isEmpty() ? children : childIndex.get().candidates(alert)) {
             if (child.match(alert, reached) && !child.continues) {
                 break;
             }

@@ -7,6 +7,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherText;
 import tocsin.loop.EventLoop;
+import tocsin.loop.internal.Slices;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class SilenceNotices {
     private final Pipeline pipeline;
     private final String externalUrl;
     private NoticeSettings settings = NoticeSettings.NONE;
+    private CompletableFuture<Void> counting = CompletableFuture.completedFuture(null);
 
     /// What notices need from the alert pipeline.
     public interface Pipeline {
@@ -65,7 +67,7 @@ public final class SilenceNotices {
     /// Starts to check for expiring silences.
     public void start() {
         loop.after(CHECK_INTERVAL, this::start);
-        if (settings.expiringWithin().isPositive()) {
+        if (settings.expiringWithin().isPositive() && counting.isDone()) {
             reportExpiring(loop.now());
         }
     }
@@ -104,7 +106,13 @@ public final class SilenceNotices {
         if (expiring.isEmpty()) {
             return;
         }
-        Map<String, Integer> counts = alertsUnmutedByExpiry(now);
+        var counts = new HashMap<String, Integer>();
+        counting =
+                Slices.inParts(loop, pipeline.firing(), some -> countUnmutedByExpiry(some, counts))
+                        .thenRun(() -> raiseExpiring(expiring, counts));
+    }
+
+    private void raiseExpiring(List<Silence> expiring, Map<String, Integer> counts) {
         var notices = new ArrayList<Alert>();
         for (Silence silence : expiring) {
             int count = counts.getOrDefault(silence.id(), 0);
@@ -123,14 +131,13 @@ public final class SilenceNotices {
                 && left.compareTo(Duration.between(silence.startsAt(), now)) <= 0;
     }
 
-    /// By silence ID, the number of firing alerts that no other silence will mute at its end.
-    private Map<String, Integer> alertsUnmutedByExpiry(Instant now) {
-        var counts = new HashMap<String, Integer>();
-        for (Alert alert : pipeline.firing()) {
+    /// Counts, by silence ID, the alerts that no other silence will mute at its end.
+    private void countUnmutedByExpiry(List<Alert> firing, Map<String, Integer> counts) {
+        for (Alert alert : firing) {
             if (NoticeLabels.isNotice(alert.labels())) {
                 continue;
             }
-            List<Silence> matching = silences.unexpired(alert.labels(), now);
+            List<Silence> matching = silences.unexpired(alert.labels(), loop.now());
             for (Silence silence : matching) {
                 if (matching.stream()
                         .noneMatch(
@@ -139,7 +146,6 @@ public final class SilenceNotices {
                 }
             }
         }
-        return counts;
     }
 
     private Alert expiringNotice(Silence silence, int count) {

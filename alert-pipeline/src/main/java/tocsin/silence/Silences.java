@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.internal.MatcherIndex;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
@@ -15,6 +16,7 @@ import tocsin.silence.SilenceAnswer.Unknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +44,8 @@ public final class Silences {
     private final EventLoop loop;
     private final Supplier<String> ids;
     private final SilenceLimits limits;
-    private final SilenceIndex index = new SilenceIndex();
+    private final MatcherIndex<Version> index = new MatcherIndex<>();
+    private final Map<String, MatcherIndex.Entry<Version>> indexed = new HashMap<>();
     private final BoundedMatching matching = new BoundedMatching();
     private FingerprintMap<CachedMatches> cache = new FingerprintMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
@@ -57,12 +60,26 @@ public final class Silences {
     private Quotas quotas = Quotas.NONE;
     private Function<Silence, CompletionStage<Void>> onCreated =
             _ -> CompletableFuture.completedFuture(null);
-    private long lastSequence;
+
     private Instant latest = Instant.MIN;
 
     private static final class CachedMatches {
         private long upTo;
-        private List<String> matching = List.of();
+        private List<Version> matching = List.of();
+    }
+
+    /// One version of a silence. The cache may still have it after it was replaced or removed.
+    private static final class Version {
+        private final Silence silence;
+        private boolean replaced;
+
+        Version(Silence silence) {
+            this.silence = silence;
+        }
+
+        boolean isOver(Instant now) {
+            return replaced || isExpired(silence, now);
+        }
     }
 
     /// Creates a store with the silences that the map recovered.
@@ -77,15 +94,23 @@ public final class Silences {
         this.loop = loop;
         this.ids = ids;
         this.limits = limits;
-        map.forEach((_, silence) -> index.put(silence, ++lastSequence));
+        map.forEach((_, silence) -> addToIndex(silence));
         map.watch((id, _, after) -> changed(id, after));
+    }
+
+    private void addToIndex(Silence silence) {
+        indexed.put(silence.id(), index.add(new Version(silence), silence.matchers()));
     }
 
     private void changed(String id, Optional<Silence> after) {
         creating.remove(id);
-        index.remove(id);
+        MatcherIndex.Entry<Version> before = indexed.remove(id);
+        if (before != null) {
+            before.item().replaced = true;
+            index.remove(before);
+        }
         matching.changed(id);
-        after.ifPresent(silence -> index.put(silence, ++lastSequence));
+        after.ifPresent(this::addToIndex);
         keepNewestAdopted(id, after);
         listeners.forEach(Runnable::run);
     }
@@ -143,10 +168,14 @@ public final class Silences {
     /// The number of active and pending silences of each team. A silence belongs to the teams that
     /// its matchers name.
     public Map<String, Long> countByTeam() {
-        return Stream.concat(all().stream(), creating.values().stream())
+        return Stream.concat(stored(), creating.values().stream())
                 .filter(silence -> !isExpired(silence, loop.now()))
                 .flatMap(silence -> teamsOf(silence.matchers()))
                 .collect(Collectors.groupingBy(team -> team, Collectors.counting()));
+    }
+
+    private Stream<Silence> stored() {
+        return indexed.values().stream().map(entry -> entry.item().silence);
     }
 
     private Stream<String> teamsOf(List<Matcher> matchers) {
@@ -192,17 +221,36 @@ public final class Silences {
 
     /// The ids of the silences that mute an alert now, oldest change first.
     public List<String> muting(Labels alert, Instant now) {
-        List<String> found = unexpiredIds(alert, now);
-        return found.isEmpty() ? found : found.stream().filter(id -> isActive(id, now)).toList();
+        List<Version> found = unexpiredVersions(alert, now);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        var ids = new ArrayList<String>(found.size());
+        for (Version each : found) {
+            if (each.silence.state(now) == Silence.State.ACTIVE) {
+                ids.add(each.silence.id());
+            }
+        }
+        return Collections.unmodifiableList(ids);
+    }
+
+    /// The silences that match an alert and are in force at some time in a period, sorted by ID.
+    public List<Silence> during(Labels alert, Instant start, Instant end) {
+        return index.candidates(alert).stream()
+                .map(each -> each.silence)
+                .filter(each -> each.startsAt().isBefore(end) && each.endsAt().isAfter(start))
+                .filter(each -> matching.matches(each, alert))
+                .sorted(Comparator.comparing(Silence::id))
+                .toList();
     }
 
     /// The active and pending silences that match an alert.
     List<Silence> unexpired(Labels alert, Instant now) {
-        return unexpiredIds(alert, now).stream().flatMap(id -> map.get(id).stream()).toList();
+        return unexpiredVersions(alert, now).stream().map(each -> each.silence).toList();
     }
 
-    private List<String> unexpiredIds(Labels alert, Instant now) {
-        if (index.isEmpty()) {
+    private List<Version> unexpiredVersions(Labels alert, Instant now) {
+        if (indexed.isEmpty()) {
             return List.of();
         }
         noteTime(now);
@@ -211,7 +259,7 @@ public final class Silences {
             cached = new CachedMatches();
             cache.put(alert.fingerprintBits(), cached);
         }
-        if (cached.upTo == lastSequence && cached.matching.isEmpty()) {
+        if (cached.upTo == index.sequence() && cached.matching.isEmpty()) {
             return cached.matching;
         }
         refresh(cached, alert, now);
@@ -229,33 +277,25 @@ public final class Silences {
     }
 
     private void refresh(CachedMatches cached, Labels alert, Instant now) {
-        boolean anyExpired =
-                cached.matching.stream()
-                        .anyMatch(
-                                id -> map.get(id).filter(each -> !isExpired(each, now)).isEmpty());
-        if (cached.upTo == lastSequence && !anyExpired) {
+        if (cached.upTo == index.sequence()
+                && cached.matching.stream().noneMatch(each -> each.isOver(now))) {
             return;
         }
-        var matching = new ArrayList<>(cached.matching);
-        matching.removeIf(id -> map.get(id).filter(each -> !isExpired(each, now)).isEmpty());
-        for (String id : index.since(cached.upTo, alert)) {
-            matching.remove(id);
-            map.get(id)
-                    .filter(silence ->
-                            !isExpired(silence, now) && this.matching.matches(silence, alert))
-                    .filter(silence -> !NoticeLabels.isExempt(alert, silence))
-                    .ifPresent(_ -> matching.add(id));
+        var found = new ArrayList<>(cached.matching);
+        found.removeIf(each -> each.isOver(now));
+        for (Version each : index.candidatesSince(cached.upTo, alert)) {
+            if (!each.isOver(now)
+                    && matching.matches(each.silence, alert)
+                    && !NoticeLabels.isExempt(alert, each.silence)) {
+                found.add(each);
+            }
         }
-        cached.matching = List.copyOf(matching);
-        cached.upTo = lastSequence;
+        cached.matching = List.copyOf(found);
+        cached.upTo = index.sequence();
     }
 
     private static boolean isExpired(Silence silence, Instant now) {
         return silence.state(now) == Silence.State.EXPIRED;
-    }
-
-    private boolean isActive(String id, Instant now) {
-        return map.get(id).filter(s -> s.state(now) == Silence.State.ACTIVE).isPresent();
     }
 
     /// Removes an alert from the cache.
@@ -296,8 +336,13 @@ public final class Silences {
     private CompletionStage<SilenceAnswer> replace(
             Optional<Silence> known, SilenceRequest request, Instant start, String user) {
         Instant now = loop.now();
-        int there = limits.silences() > 0 ? all().size() + creating.size() : 0;
-        if (limits.silences() > 0 && there + 1 > limits.silences()) {
+        boolean mayBeFull =
+                limits.silences() > 0 && map.size() + creating.size() >= limits.silences();
+        long there =
+                mayBeFull
+                        ? stored().filter(each -> isShown(each, now)).count() + creating.size()
+                        : 0;
+        if (mayBeFull && there + 1 > limits.silences()) {
             return CompletableFuture.completedFuture(
                     new Invalid(
                             "exceeded maximum number of silences: %d (limit: %d)"

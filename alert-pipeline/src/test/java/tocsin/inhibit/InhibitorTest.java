@@ -12,6 +12,8 @@ import tocsin.labels.Matcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 final class InhibitorTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -77,5 +79,43 @@ final class InhibitorTest {
         Labels target = Labels.of("alertname", "C");
         assertThat(inhibitor.muting(target, NOW)).isPresent();
         assertThat(inhibitor.muting(target, NOW.plusSeconds(1))).isEmpty();
+    }
+
+    @Test
+    void manySourcesThatInhibitNothingAreSearchedOnceForAllTargets() {
+        Instant at = Instant.EPOCH;
+        var asked = new AtomicInteger();
+        var rule =
+                new InhibitRule(
+                        "",
+                        List.of(Matcher.equal("is", "source")),
+                        List.of(Matcher.equal("is", "target")),
+                        List.of());
+        var many =
+                new Inhibitor(
+                        List.of(rule),
+                        source -> asked.incrementAndGet() > 0 && source.labels().has("n"));
+        Consumer<Labels> fire =
+                labels ->
+                        many.observe(
+                                new Tracked(
+                                        new Alert(
+                                                labels,
+                                                Labels.EMPTY,
+                                                at,
+                                                Instant.MAX,
+                                                at,
+                                                "",
+                                                false)),
+                                at);
+        for (int i = 0; i < 100; i++) {
+            fire.accept(Labels.of("is", "source", "n", "n" + i));
+        }
+        for (int i = 0; i < 100; i++) {
+            assertThat(many.muting(Labels.of("is", "target", "n", "n" + i), at)).isEmpty();
+        }
+        assertThat(asked).hasValue(100);
+        fire.accept(Labels.of("is", "source"));
+        assertThat(many.muting(Labels.of("is", "target"), at)).isPresent();
     }
 }

@@ -430,7 +430,7 @@ public final class Backlog implements AlertStore.Listener {
         return new PastMuting(
                 routing.inhibitRules(),
                 routing.timeIntervals(),
-                parts.silences().all(),
+                parts.silences(),
                 parts.dispatcher(),
                 each -> forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each)));
     }

@@ -5,13 +5,13 @@ import tocsin.dispatch.Dispatcher;
 import tocsin.duration.internal.Instants;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
-import tocsin.labels.Matcher;
+import tocsin.labels.internal.MatcherIndex;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Muting.MuteStage;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.EndedAlerts.Lifetime;
 import tocsin.routing.Route;
-import tocsin.silence.Silence;
+import tocsin.silence.Silences;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -40,8 +40,9 @@ final class PastMuting {
             new Skip(Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait");
 
     private final List<InhibitRule> rules;
+    private final MatcherIndex<InhibitRule> byTarget;
     private final List<MuteStage> timeIntervals;
-    private final List<Silence> silences;
+    private final Silences silences;
     private final Dispatcher dispatcher;
     private final Consumer<Consumer<Lifetime>> alerts;
     private final Map<InhibitRule, Map<List<String>, List<Lifetime>>> sources = new HashMap<>();
@@ -53,10 +54,11 @@ final class PastMuting {
     PastMuting(
             List<InhibitRule> rules,
             List<MuteStage> timeIntervals,
-            List<Silence> silences,
+            Silences silences,
             Dispatcher dispatcher,
             Consumer<Consumer<Lifetime>> alerts) {
         this.rules = rules;
+        this.byTarget = MatcherIndex.of(rules, InhibitRule::target);
         this.timeIntervals = timeIntervals;
         this.silences = silences;
         this.dispatcher = dispatcher;
@@ -159,9 +161,7 @@ final class PastMuting {
     }
 
     private Stream<Muted> silences(Alert incident) {
-        return silences.stream()
-                .filter(silence -> overlaps(silence.startsAt(), silence.endsAt(), incident))
-                .filter(silence -> Matcher.all(silence.matchers(), incident.labels()))
+        return silences.during(incident.labels(), incident.startsAt(), incident.endsAt()).stream()
                 .map(silence -> {
                     List<String> id = List.of(silence.id());
                     return new Muted(
@@ -170,7 +170,7 @@ final class PastMuting {
     }
 
     private Stream<Muted> inhibitions(Alert incident) {
-        return rules.stream()
+        return byTarget.candidates(incident.labels()).stream()
                 .filter(rule -> rule.isTarget(incident.labels()))
                 .flatMap(rule -> sources(rule, incident.labels()))
                 .filter(source -> overlaps(source.start(), source.end(), incident))

@@ -3,6 +3,7 @@ package tocsin.server.adapters;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
+import tocsin.loop.internal.Slices;
 import tocsin.server.api.alertmanager.BatchedList;
 import tocsin.server.api.tocsin.LoopCalls;
 
@@ -45,10 +46,18 @@ final class BatchedReader<Q, A, V> implements BatchedList<V> {
         if (questions.hasNext()) {
             List<Q> question = questions.next();
             // `ask` could run it on this thread.
-            ahead = CompletableFuture.supplyAsync(() -> onLoop.apply(question), loop);
+            ahead =
+                    CompletableFuture.completedFuture(question)
+                            .thenComposeAsync(this::answer, loop);
         } else {
             ahead = null;
         }
+    }
+
+    private CompletableFuture<List<A>> answer(List<Q> question) {
+        var found = new ArrayList<A>(question.size());
+        return Slices.inParts(loop, question, some -> found.addAll(onLoop.apply(some)))
+                .thenApply(_ -> found);
     }
 
     @Override

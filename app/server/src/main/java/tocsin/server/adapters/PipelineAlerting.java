@@ -6,6 +6,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.LabelOrder;
 import tocsin.labels.Labels;
+import tocsin.loop.internal.Slices;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertStatus;
@@ -41,6 +42,8 @@ import java.util.stream.Collectors;
 public final class PipelineAlerting implements Alerting {
     /// Alerts per loop task, which then takes a few milliseconds.
     private static final int BATCH_SIZE = 1_000;
+
+    private static final int LARGE_GROUP = 100;
 
     /// An alert in the lists that are built for one response.
     private static final long LISTED_BYTES = 64;
@@ -204,6 +207,17 @@ public final class PipelineAlerting implements Alerting {
         FingerprintMap<List<String>> holders = Views.holders(found);
         found.sort(BY_LABELS);
         StateFilter states = states(filter);
+        // A group is read in one task, so what mutes the alerts of large ones must be cached by
+        // then.
+        List<Alert> ofLargeGroups =
+                found.stream()
+                        .map(listed -> listed.group().alerts())
+                        .filter(alerts -> alerts.size() > LARGE_GROUP)
+                        .flatMap(List::stream)
+                        .toList();
+        order(pipeline ->
+                Slices.inParts(
+                        part.loop(), ofLargeGroups, some -> pipeline.views().of(some, states)));
         return new BatchedReader<>(
                 part.loop(),
                 inBatches(found, listed -> 1 + listed.group().alerts().size()),
