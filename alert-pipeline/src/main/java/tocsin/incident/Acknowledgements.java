@@ -112,14 +112,24 @@ public final class Acknowledgements {
         return Optional.ofNullable(alerts.apply(id));
     }
 
-    /// When the acknowledgement of an alert's current occurrence will expire, or has expired.
-    Optional<Instant> expiry(Fingerprint id) {
+    /// When an alert's acknowledgement will end, or has ended.
+    Optional<Instant> end(Fingerprint id) {
         return map.get(id)
                 .filter(ack ->
-                        !ack.withdrawn()
-                                && alert(id)
-                                        .filter(alert -> alert.startsAt().isAfter(ack.episode()))
-                                        .isEmpty())
-                .map(Acknowledgement::until);
+                        ack.withdrawn() || !ack.until().isAfter(loop.now()) || !hasRefired(id, ack))
+                .map(ack -> ack.withdrawn() ? ack.at() : ack.until());
+    }
+
+    /// Withdraws the acknowledgement of an earlier occurrence. It no longer applies anyway, but the
+    /// steps need one time at which to start again, however often the alert flaps.
+    void endIfRefired(Fingerprint id, Instant at) {
+        map.get(id)
+                .filter(ack -> !ack.withdrawn() && ack.until().isAfter(at) && hasRefired(id, ack))
+                .ifPresent(ack ->
+                        map.put(id, ack.withdraw("Tocsin, because the alert fired again", at)));
+    }
+
+    private boolean hasRefired(Fingerprint id, Acknowledgement ack) {
+        return alert(id).filter(alert -> alert.startsAt().isAfter(ack.episode())).isPresent();
     }
 }

@@ -6,11 +6,11 @@ import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.loop.EventLoop.Timer;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Chain;
+import tocsin.oncall.internal.Deliveries;
+import tocsin.oncall.internal.GroupFlush;
 import tocsin.oncall.internal.Page;
-import tocsin.oncall.internal.Paging;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Step;
+import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms.Escalation;
@@ -21,38 +21,37 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds alerts that were not acknowledged in time. Confined to the loop of its map.
 ///
-/// Only the start of each alert's escalation is stored: the first flush that had it unmuted. An
-/// acknowledgement moves the start to its own expiry. [Paging] derives the pages from that, and the
-/// notification log shows which have been sent. Whenever a page becomes due, this class requests a
-/// flush of the group, and the planner decides what to send.
+/// Only the start of each alert's steps is stored, by `StepTimers`. [Reach] derives the pages from
+/// that, and the notification log shows which have been sent. Whenever a page becomes due, this
+/// class requests a flush of the group, and the planner decides what to send.
 public final class Escalations {
-    /// Members that flush this soon after the scheduled time take that as the start, and so agree.
-    private static final Duration PUNCTUAL = Duration.ofSeconds(1);
-
-    private final ReplicatedMap<IncidentKey, Incident> map;
+    private final StepTimers timers;
     private final Acknowledgements acks;
     private final EventLoop loop;
     private final Map<IncidentKey, Watch> watches = new HashMap<>();
     private final Set<Fingerprint> changedAlerts = new HashSet<>();
     private final Set<String> changedSchedules = new HashSet<>();
     private OutboxTerms terms = OutboxTerms.DEFAULT;
-    private OnCallConfig onCall = OnCallConfig.NONE;
-    private Function<String, Optional<Roster>> rosters = _ -> Optional.empty();
-    private StepPages.Refusals refuses = (_, _, _) -> false;
+    private volatile Reach reach = Reach.NONE;
+    private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
     private @Nullable Consumer<String> flush;
 
     /// One time at which a receiver is due, for the alerts that have one start.
@@ -61,16 +60,22 @@ public final class Escalations {
     /// What this member has flushed for an incident, and when it will look again.
     private static final class Watch {
         Set<Due> flushed = new HashSet<>();
+        Set<String> schedules = Set.of();
+
+        /// The starts whose steps and fallbacks have all failed, until somebody is reached. A
+        /// handoff alone does not end that.
+        final Set<Instant> failed = new HashSet<>();
+
         @Nullable Timer timer;
     }
 
     /// Escalations over the map of this member.
     public Escalations(
             ReplicatedMap<IncidentKey, Incident> map, Acknowledgements acks, EventLoop loop) {
-        this.map = map;
+
         this.acks = acks;
         this.loop = loop;
-        map.watch(this::changed);
+        this.timers = new StepTimers(map, acks, loop, this::arm);
         acks.listen((alert, _) -> note(changedAlerts, alert));
     }
 
@@ -79,12 +84,14 @@ public final class Escalations {
     /// @param flusher flushes the group with the given key
     public void open(Consumer<String> flusher) {
         flush = flusher;
+        timers.open();
         armAll();
     }
 
     /// Replaces the delivery policies.
     public void use(OutboxTerms newTerms) {
         terms = newTerms;
+        reach = reach.with(newTerms);
         armAll();
     }
 
@@ -97,19 +104,71 @@ public final class Escalations {
 
     private final class Pages implements StepPages {
         @Override
-        public void use(OnCallConfig config, Function<String, Optional<Roster>> byName) {
-            onCall = config;
-            rosters = byName;
+        public void use(Reach newReach) {
+            reach = newReach;
         }
 
         @Override
-        public void skipRefusing(Refusals test) {
-            refuses = test;
+        public Reach reach() {
+            return reach;
         }
 
         @Override
-        public List<Page> pages(String group, String receiver, Instant start) {
-            return Escalations.this.pages(new IncidentKey(group, receiver), start);
+        public void follow(Function<String, Deliveries> byGroup) {
+            deliveries = byGroup;
+        }
+
+        @Override
+        public void flushed(GroupFlush flushed) {
+            var key = new IncidentKey(flushed.group(), flushed.receiver());
+            timers.flushed(flushed)
+                    .ifPresent(start ->
+                            watches.computeIfAbsent(key, _ -> new Watch())
+                                    .flushed
+                                    .addAll(due(start, pages(key, start), loop.now())));
+            refused(key);
+        }
+
+        @Override
+        public void stop(Predicate<Alert> isMuted, Stopped listener) {
+            for (IncidentKey key : List.copyOf(watches.keySet())) {
+                List<Alert> muted = firing(key).filter(isMuted).toList();
+                if (!muted.isEmpty()) {
+                    timers.stop(
+                            key,
+                            muted.stream().map(Alert::fingerprint).collect(Collectors.toSet()));
+                    listener.accept(key.group(), key.receiver(), muted);
+                }
+            }
+        }
+
+        @Override
+        public Chain chain(String group, String receiver, Instant start) {
+            return Escalations.this.chain(new IncidentKey(group, receiver), start);
+        }
+
+        @Override
+        public Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup) {
+            var failed = new HashMap<String, Set<Alert>>();
+            watches.forEach((key, watch) -> {
+                if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
+                    firing(key)
+                            .filter(alert ->
+                                    start(key, alert.fingerprint())
+                                            .filter(watch.failed::contains)
+                                            .isPresent())
+                            .forEach(alert ->
+                                    failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>())
+                                            .add(alert));
+                }
+            });
+            return failed;
+        }
+
+        private Stream<Alert> firing(IncidentKey key) {
+            return timers.since(key).keySet().stream()
+                    .flatMap(id -> acks.alert(id).stream())
+                    .filter(alert -> !alert.isResolved(loop.now()));
         }
 
         @Override
@@ -125,31 +184,14 @@ public final class Escalations {
         return steps;
     }
 
-    private List<Step> steps(String receiver) {
-        return onCall.stepsOf(receiver, terms);
-    }
-
-    /// Whether a receiver has steps.
+    /// Whether a receiver has steps, or falls back to one that consists of steps.
     public boolean escalates(String receiver) {
-        return !steps(receiver).isEmpty();
+        return reach.escalates(receiver);
     }
 
-    /// The other receivers that the steps of a receiver can notify.
+    /// The other receivers that the steps of a receiver can notify, with their fallbacks.
     public Set<String> receivers(String receiver) {
-        List<Step> steps = steps(receiver);
-        if (steps.isEmpty()) {
-            return Set.of();
-        }
-        var names = new LinkedHashSet<String>();
-        for (Step step : steps) {
-            switch (step.target()) {
-                case Step.ToReceiver(var name) -> names.add(name);
-                case Step.ToSchedule(var name, _) ->
-                        rosters.apply(name).ifPresent(roster -> names.addAll(roster.receivers()));
-            }
-        }
-        names.remove(receiver);
-        return names;
+        return escalates(receiver) ? reach.others(receiver) : Set.of();
     }
 
     /// Starts the escalations of a flush's unmuted alerts, and ends those of resolved ones. The
@@ -159,34 +201,17 @@ public final class Escalations {
     /// @param refresh how often to rewrite an unchanged entry, so that it does not expire
     public void flushed(
             IncidentKey key, Set<Fingerprint> firing, Instant scheduled, Duration refresh) {
-        Instant now = loop.now();
-        Incident known = map.get(key).orElse(Incident.NEW);
-        var ended = new HashSet<>(known.since().keySet());
-        ended.removeIf(id -> firing.contains(id) || !hasEnded(id, known, now));
-        boolean starts = !known.since().keySet().containsAll(firing);
-        boolean isStale = !known.since().isEmpty() && known.at().plus(refresh).isBefore(now);
-        if (!starts && !isStale && ended.isEmpty()) {
-            return;
-        }
-        Instant start =
-                scheduled.isBefore(now) && scheduled.plus(PUNCTUAL).isAfter(now) ? scheduled : now;
-        if (starts) {
-            watches.computeIfAbsent(key, _ -> new Watch())
-                    .flushed
-                    .addAll(due(start, pages(key, start), now));
-        }
-        map.put(key, known.without(ended).with(firing, start, now));
-    }
-
-    /// An unknown alert of a recent entry may still be on its way to this member.
-    private boolean hasEnded(Fingerprint id, Incident incident, Instant now) {
-        return acks.alert(id)
-                .map(alert -> alert.isResolved(now))
-                .orElseGet(() ->
-                        incident.since()
-                                .getOrDefault(id, now)
-                                .plus(Acknowledgements.STANDARD)
-                                .isBefore(now));
+        new Pages()
+                .flushed(
+                        new GroupFlush(
+                                key.group(),
+                                key.receiver(),
+                                firing,
+                                Set.of(),
+                                scheduled,
+                                Duration.ZERO,
+                                refresh,
+                                (_, _) -> true));
     }
 
     /// Starts the escalations of notified alerts that have none.
@@ -194,28 +219,20 @@ public final class Escalations {
     /// @deprecated a flush starts them; use [#flushed]
     @Deprecated
     public void told(String group, String receiver, Set<Fingerprint> firing) {
-        var key = new IncidentKey(group, receiver);
-        Optional<Incident> known = map.get(key);
-        if (escalates(receiver) && (known.isPresent() || !firing.isEmpty())) {
-            Incident before = known.orElse(Incident.NEW);
-            var ended = new HashSet<>(before.since().keySet());
-            ended.removeAll(firing);
-            map.put(key, before.without(ended).with(firing, loop.now(), loop.now()));
+        if (escalates(receiver)) {
+            timers.keepOnly(new IncidentKey(group, receiver), firing);
         }
     }
 
     /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
     /// the escalation.
     public void recordResolved(String group, String receiver, Set<Fingerprint> ended) {
-        var key = new IncidentKey(group, receiver);
-        map.get(key)
-                .filter(known -> !Collections.disjoint(known.since().keySet(), ended))
-                .ifPresent(known -> map.put(key, known.without(ended)));
+        timers.stop(new IncidentKey(group, receiver), ended);
     }
 
     /// The person whom a receiver reaches, or the receiver's name unless there is exactly one.
     public String personOf(String receiver) {
-        return onCall.peopleByReceiver().getOrDefault(receiver, receiver);
+        return reach.personOf(receiver);
     }
 
     /// The acknowledgements that stop escalations.
@@ -226,22 +243,16 @@ public final class Escalations {
     /// When an alert's steps started or, if it is acknowledged, will start again. Empty until a
     /// flush has had it unmuted.
     public Optional<Instant> start(IncidentKey key, Fingerprint alert) {
-        return map.get(key)
-                .map(incident -> incident.since().get(alert))
-                .map(since -> start(alert, since));
+        return Optional.ofNullable(timers.since(key).get(alert))
+                .map(since -> timers.start(alert, since));
     }
 
-    private Instant start(Fingerprint alert, Instant since) {
-        return acks.expiry(alert).filter(since::isBefore).orElse(since);
+    private Chain chain(IncidentKey key, Instant start) {
+        return reach.of(key.receiver(), start, loop.now(), deliveries.apply(key.group()));
     }
 
     private List<Page> pages(IncidentKey key, Instant start) {
-        return Paging.pages(
-                steps(key.receiver()),
-                rosters,
-                start,
-                loop.now(),
-                (receiver, since) -> refuses.test(key.group(), receiver, since));
+        return chain(key, start).pages();
     }
 
     private Function<Alert, List<Page>> duePages(IncidentKey key) {
@@ -254,10 +265,11 @@ public final class Escalations {
                                 byStart.computeIfAbsent(
                                         start,
                                         _ ->
-                                                pages(key, start).stream()
-                                                        .filter(page -> !page.first().isAfter(now))
-                                                        .sorted((a, b) ->
-                                                                b.first().compareTo(a.first()))
+                                                chain(key, start).due(now).stream()
+                                                        .sorted(
+                                                                Comparator.comparing(
+                                                                                Page::servedFrom)
+                                                                        .reversed())
                                                         .toList()))
                         .orElse(List.of());
     }
@@ -273,12 +285,12 @@ public final class Escalations {
     public Optional<Instant> lastStep(
             IncidentKey key, String receiver, Collection<Fingerprint> alerts) {
         Instant now = loop.now();
-        Map<Fingerprint, Instant> since = map.get(key).map(Incident::since).orElse(Map.of());
+        Map<Fingerprint, Instant> since = timers.since(key);
         var sinceByStart = new TreeMap<Instant, Instant>();
         for (Fingerprint alert : alerts) {
             Instant first = since.get(alert);
             if (first != null) {
-                sinceByStart.put(start(alert, first), first);
+                sinceByStart.put(timers.start(alert, first), first);
             }
         }
         var times = new TreeSet<Instant>();
@@ -288,10 +300,14 @@ public final class Escalations {
                     for (Page page : pages(key, start)) {
                         page.latest(now)
                                 .filter(_ -> page.receiver().equals(receiver))
+                                .filter(_ ->
+                                        !(page.cause() instanceof Page.Routed)
+                                                || reach.isFirstStep(receiver))
                                 .map(latest ->
                                         start.equals(sinceByStart.firstKey())
+                                                        && latest.isAfter(page.first())
                                                 ? latest
-                                                : page.first())
+                                                : page.servedFrom())
                                 .filter(first::isBefore)
                                 .ifPresent(times::add);
                     }
@@ -326,7 +342,7 @@ public final class Escalations {
         note(changedSchedules, name);
     }
 
-    /// Reports that a receiver has refused a group, which may bring a person's next step forward.
+    /// Reports that a delivery of a group has failed or recovered, which may move its later pages.
     public void refused(IncidentKey key) {
         if (watches.containsKey(key)) {
             arm(key);
@@ -345,67 +361,20 @@ public final class Escalations {
     }
 
     private void armChanged() {
-        List<IncidentKey> affected = watches.keySet().stream().filter(this::hasChanged).toList();
+        var affected = new ArrayList<IncidentKey>();
+        watches.forEach((key, watch) -> {
+            if (!Collections.disjoint(changedSchedules, watch.schedules)
+                    || !Collections.disjoint(changedAlerts, timers.since(key).keySet())) {
+                affected.add(key);
+            }
+        });
         changedAlerts.clear();
         changedSchedules.clear();
         affected.forEach(this::arm);
     }
 
-    private boolean hasChanged(IncidentKey key) {
-        return (!changedSchedules.isEmpty()
-                        && !Collections.disjoint(changedSchedules, schedules(key)))
-                || map.get(key)
-                        .filter(incident ->
-                                !Collections.disjoint(changedAlerts, incident.since().keySet()))
-                        .isPresent();
-    }
-
-    private List<String> schedules(IncidentKey key) {
-        var names = new ArrayList<String>();
-        for (Step step : steps(key.receiver())) {
-            if (step.target() instanceof Step.ToSchedule(var name, _)) {
-                names.add(name);
-            }
-        }
-        return names;
-    }
-
-    /// A member that flushes before it has received the entry writes later starts, and they win the
-    /// merge. Those who know the earlier ones write them back.
-    private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {
-        var earlier = new HashMap<Fingerprint, Instant>();
-        Map<Fingerprint, Instant> known = before.map(Incident::since).orElse(Map.of());
-        after.ifPresent(incident ->
-                incident.since()
-                        .forEach((id, since) -> {
-                            Instant first = known.get(id);
-                            if (first != null
-                                    && first.plus(PUNCTUAL).isBefore(since)
-                                    && acks.alert(id)
-                                            .filter(alert -> !alert.startsAt().isAfter(first))
-                                            .isPresent()) {
-                                earlier.put(id, first);
-                            }
-                        }));
-        if (earlier.isEmpty()) {
-            arm(key);
-            return;
-        }
-        loop.after(
-                Duration.ZERO,
-                () ->
-                        map.get(key)
-                                .ifPresent(incident -> {
-                                    var restored = new HashMap<>(incident.since());
-                                    earlier.forEach(restored::replace);
-                                    map.put(key, new Incident(restored, incident.at()));
-                                }));
-    }
-
     private void armAll() {
-        var all = new ArrayList<IncidentKey>(map.size());
-        map.forEach((key, _) -> all.add(key));
-        all.forEach(this::arm);
+        timers.reloaded().forEach(this::arm);
     }
 
     /// Looks at an incident in a task of its own, since the caller may be in the middle of a flush.
@@ -426,25 +395,27 @@ public final class Escalations {
     private void check(IncidentKey key, Watch watch) {
         Instant now = loop.now();
         var starts = new HashSet<Instant>();
-        map.get(key)
-                .ifPresent(incident ->
-                        incident.since()
-                                .forEach((alert, since) -> starts.add(start(alert, since))));
-        if (starts.isEmpty()) {
+        timers.since(key).forEach((alert, since) -> starts.add(timers.start(alert, since)));
+        if (starts.isEmpty() || !escalates(key.receiver())) {
             watches.remove(key);
             return;
         }
         var due = new HashSet<Due>();
         var upcoming = new TreeSet<Instant>();
+        watch.schedules = new HashSet<>();
+        watch.failed.retainAll(starts);
         for (Instant start : starts) {
-            List<Page> pages = pages(key, start);
-            due.addAll(due(start, pages, now));
-            pages.forEach(page -> page.next(now).ifPresent(upcoming::add));
-        }
-        for (String name : schedules(key)) {
-            rosters.apply(name)
-                    .flatMap(roster -> roster.nextBoundary(now))
-                    .ifPresent(upcoming::add);
+            Chain chain = chain(key, start);
+            due.addAll(due(start, chain.pages(), now));
+            chain.pages().forEach(page -> page.next(now).ifPresent(upcoming::add));
+            chain.changesAt().ifPresent(upcoming::add);
+            watch.schedules.addAll(chain.schedules());
+            if (chain.hasFailed()) {
+                watch.failed.add(start);
+            } else if (watch.failed.contains(start)
+                    && chain.hasReached(deliveries.apply(key.group()), now)) {
+                watch.failed.remove(start);
+            }
         }
         if (!upcoming.isEmpty()) {
             wake(key, watch, Duration.between(now, upcoming.first()));
@@ -459,7 +430,9 @@ public final class Escalations {
     private static List<Due> due(Instant start, List<Page> pages, Instant now) {
         var due = new ArrayList<Due>();
         pages.forEach(page ->
-                page.latest(now).ifPresent(at -> due.add(new Due(start, page.receiver(), at))));
+                page.latest(now)
+                        .map(at -> at.equals(page.first()) ? page.servedFrom() : at)
+                        .ifPresent(at -> due.add(new Due(start, page.receiver(), at))));
         return due;
     }
 

@@ -25,11 +25,4 @@ public record Incident(Map<Fingerprint, Instant> since, Instant at) {
         left.keySet().removeAll(ended);
         return new Incident(left, at);
     }
-
-    /// A copy that also has these alerts. Those that it has keep their time.
-    Incident with(Set<Fingerprint> firing, Instant start, Instant now) {
-        var all = new HashMap<>(since);
-        firing.forEach(alert -> all.putIfAbsent(alert, start));
-        return new Incident(all, now);
-    }
 }

@@ -23,6 +23,7 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
+import tocsin.oncall.internal.PagingState;
 import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -34,7 +35,6 @@ import tocsin.quota.Quotas;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptFollower;
-import tocsin.receipt.internal.Receipts;
 import tocsin.receipt.internal.Replies;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
@@ -46,6 +46,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -146,7 +147,9 @@ public final class Notifications {
         leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
         parts.escalations()
                 .unwrap(StepPages.class)
-                .skipRefusing((group, receiver, _) -> targets.refuses(group, receiver, _ -> false));
+                .follow(group ->
+                        new GroupDeliveries(
+                                group, targets, store, this::isDown, this::reachedNobody));
         this.sender =
                 new Sender(
                         loop,
@@ -189,11 +192,28 @@ public final class Notifications {
     /// @throws ClassCastException if there is none of this type
     public <T> T unwrap(Class<T> type) {
         ReceiptFollower follower = this::follow;
-        return type.cast(follower);
+        return type.cast(type == PagingState.class ? new Steps() : follower);
+    }
+
+    private final class Steps implements PagingState {
+        @Override
+        public void stopSilenced(Predicate<Alert> isSilenced) {
+            mailbox.execute(() -> targets.escalating().stop(isSilenced));
+        }
+
+        @Override
+        public Map<String, Set<Alert>> failedPages() {
+            return targets.escalating()
+                    .failed(
+                            runners.keySet(),
+                            (group, receiver) ->
+                                    liveRoutes.apply(group).stream()
+                                            .anyMatch(route -> route.receiver().equals(receiver)));
+        }
     }
 
     private void follow(Replies replies, Predicate<Alert> silenced) {
-        Receipts receipts = replies.receipts();
+
         poller =
                 Optional.of(
                         new ReceiptPoller(
@@ -202,20 +222,20 @@ public final class Notifications {
                                 sender,
                                 peers,
                                 targets));
-        store.escalations()
-                .unwrap(StepPages.class)
-                .skipRefusing((group, receiver, since) ->
-                        targets.refuses(group, receiver, key -> receipts.hasFailed(key, since)));
+    }
+
+    private boolean reachedNobody(LogKey key, Instant since) {
+        return poller.filter(found -> found.receipts().hasFailed(key, since)).isPresent();
     }
 
     private void receiptChanged(ReceiptPoller following, Receipt receipt) {
         following.follow(receipt);
         if (receipt.state().failure().isPresent()) {
-            receipt.groups().keySet().forEach(this::refused);
+            receipt.groups().keySet().forEach(this::checkSteps);
         }
     }
 
-    private void refused(String group) {
+    private void checkSteps(String group) {
         liveRoutes
                 .apply(group)
                 .forEach(route ->
@@ -327,7 +347,7 @@ public final class Notifications {
     public void tell(Flush flush, Consumer<Outcome> done) {
         mailbox.execute(() -> {
             recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
-            targets.startEscalations(flush);
+            targets.escalating().flushed(flush);
             List<DeliveryTarget> all = targets.of(flush);
             if (all.isEmpty()) {
                 done.accept(Outcome.DONE);
@@ -458,9 +478,9 @@ public final class Notifications {
         switch (entry.state()) {
             case ASKED -> mailbox.execute(() -> retry(key, entry));
             case DROPPED -> post(key, new DeliveryEvent.Changed());
-            case DEAD -> refused(key.group());
-            case PENDING, SETTLED -> {}
+            case DEAD, PENDING, SETTLED -> {}
         }
+        checkSteps(key.group());
     }
 
     private void retry(LogKey key, Letter entry) {

@@ -124,7 +124,8 @@ final class PendingNotification {
         var filter = new AlertFilter(key, flushes, targets, log, now);
         List<PendingFlush> active = filter.active();
         lead = (active.isEmpty() ? flushes : active).getFirst();
-        Instant repeatBefore = repeatBefore(active);
+        Instant repeatBefore =
+                log.last().map(last -> repeatBefore(active, last.at())).orElse(Instant.MIN);
         repeatDue = log.last().filter(last -> last.at().isBefore(repeatBefore)).isPresent();
         var input =
                 new PlanInput(
@@ -187,12 +188,14 @@ final class PendingNotification {
     }
 
     /// A notification from before this time is repeated, for its age or for an escalation step.
-    private Instant repeatBefore(List<PendingFlush> active) {
+    private Instant repeatBefore(List<PendingFlush> active, Instant lastSent) {
         Instant latest = Instant.MIN;
         for (PendingFlush each : active) {
             Flush flush = each.flush();
             Instant before = flush.now().minus(flush.route().repeatInterval());
-            if (before.isAfter(latest) && targets.getsRepeats(key, each.role(), flush)) {
+            if (before.isAfter(latest)
+                    && before.isAfter(lastSent)
+                    && targets.getsRepeats(key, each.role(), flush)) {
                 latest = before;
             }
             latest = targets.lastStep(key, flush).filter(latest::isBefore).orElse(latest);

@@ -2,21 +2,19 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.incident.IncidentKey;
-import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.Page;
+import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.StepPages;
-import tocsin.outbox.Letter;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.routing.Route;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +24,6 @@ import java.util.function.Predicate;
 
 /// Finds the primary, fallback and escalation targets of a group in the current configuration.
 final class TargetResolver {
-    private static final Duration MAX_REFRESH = Duration.ofHours(1);
 
     private final DeliveryStore store;
     private final TenantGroups groups;
@@ -63,12 +60,15 @@ final class TargetResolver {
     List<DeliveryTarget> of(Flush flush) {
         String receiver = flush.route().receiver();
         var targets = new ArrayList<>(primaries(flush.key(), receiver));
+        Set<String> others = store.escalations().receivers(receiver);
         for (DeliveryTarget target : fallbacks(flush.key(), receiver)) {
-            if ((!flush.alerts().isEmpty() && isOverdue(flush)) || isUnfinished(target)) {
+            // With steps, the fallback is among the others and gets its resolutions as they do.
+            if ((!flush.alerts().isEmpty() && isOverdue(flush))
+                    || (others.isEmpty() && isUnfinished(target))) {
                 targets.add(target);
             }
         }
-        Set<String> others = store.escalations().receivers(receiver);
+
         Map<String, Page> due = others.isEmpty() ? Map.of() : duePages(flush);
         for (String other : others) {
             Page page = due.get(other);
@@ -106,39 +106,15 @@ final class TargetResolver {
         return new IncidentKey(flush.key(), flush.route().receiver());
     }
 
-    /// Starts the escalations of a flush, whatever will become of its notifications.
-    void startEscalations(Flush flush) {
-        if (store.escalations().escalates(flush.route().receiver())) {
-            Duration repeat = flush.route().repeatInterval();
-            store.escalations()
-                    .flushed(
-                            incident(flush),
-                            escalating(flush),
-                            flush.now(),
-                            repeat.compareTo(MAX_REFRESH) < 0 ? repeat : MAX_REFRESH);
-        }
-    }
-
-    /// The alerts of a flush for which steps may be sent now.
-    private Set<Fingerprint> escalating(Flush flush) {
-        Instant now = store.loop().now();
-        var ids = new HashSet<Fingerprint>();
-        for (Alert alert : flush.alerts()) {
-            Alert latest = store.alerts().apply(alert.fingerprint());
-            if (!alert.isResolved(now)
-                    && (latest == null || !latest.isResolved(now) || latest.isExpired(now))
-                    && !rules.muting().isHeld(alert, flush.route())
-                    && rules.muting().mutedBy(alert, flush.route(), flush.now(), now).isEmpty()) {
-                ids.add(alert.fingerprint());
-            }
-        }
-        return ids;
+    EscalatingAlerts escalating() {
+        return new EscalatingAlerts(store, this);
     }
 
     /// When a step last asked for another notification of a key.
     Optional<Instant> lastStep(LogKey key, Flush flush) {
         return store.escalations().escalates(flush.route().receiver())
-                ? store.escalations().lastStep(incident(flush), key.receiver(), escalating(flush))
+                ? store.escalations()
+                        .lastStep(incident(flush), key.receiver(), escalating().of(flush))
                 : Optional.empty();
     }
 
@@ -149,19 +125,11 @@ final class TargetResolver {
                 || flush.alerts().stream().anyMatch(wants(key, role, flush));
     }
 
-    /// Whether every integration of a receiver has refused the firing alerts of a group for good,
-    /// or has reached nobody.
-    boolean refuses(String group, String receiver, Predicate<LogKey> reachedNobody) {
+    /// Since when a group has been waiting for any integration of a receiver.
+    Optional<Instant> pendingSince(String group, String receiver) {
         return primaries(group, receiver).stream()
-                .map(DeliveryTarget::key)
-                .allMatch(key -> isRefused(key) || reachedNobody.test(key));
-    }
-
-    private boolean isRefused(LogKey key) {
-        return store.outbox()
-                .open(key)
-                .filter(entry -> entry.state() == Letter.State.DEAD && !entry.isAllResolved())
-                .isPresent();
+                .flatMap(target -> pendingSince.apply(target.key()).stream())
+                .min(Comparator.naturalOrder());
     }
 
     /// The follow-up of a key's integration, if it has one.
@@ -221,10 +189,11 @@ final class TargetResolver {
     }
 
     Optional<Terms.Fallback> fallback(String receiver) {
-        return rules.outbox()
-                .of(receiver)
-                .fallback()
-                .filter(fallback -> !fallback.receiver().equals(receiver));
+        return reach().fallback(receiver);
+    }
+
+    private Reach reach() {
+        return store.escalations().unwrap(StepPages.class).reach();
     }
 
     /// Which alerts a target needs now, besides those that it has already been sent.
@@ -251,30 +220,28 @@ final class TargetResolver {
         Optional<Instant> limit =
                 fallback(receiver).map(fallback -> store.loop().now().minus(fallback.after()));
         return limit.isPresent()
-                && primaries(flush.key(), receiver).stream()
-                        .flatMap(target -> pendingSince.apply(target.key()).stream())
-                        .anyMatch(since -> !since.isAfter(limit.get()));
+                && pendingSince(flush.key(), receiver)
+                        .filter(since -> !since.isAfter(limit.get()))
+                        .isPresent();
     }
 
     /// Whether groups of a route can notify the receiver of a key, in any role.
     boolean reaches(Route route, LogKey key) {
         return route.receiver().equals(key.receiver())
-                || ((fallback(route.receiver())
-                                        .filter(to -> to.receiver().equals(key.receiver()))
-                                        .isPresent()
-                                || store.escalations()
-                                        .receivers(route.receiver())
-                                        .contains(key.receiver()))
+                || (reach().others(route.receiver()).contains(key.receiver())
                         && find(key).isPresent());
     }
 
     /// The routes that lead an alert to a key. Routes with equal matchers share their group keys.
     List<Route> routes(Alert alert, LogKey key) {
+        return routes(alert, key.group(), route -> reaches(route, key));
+    }
+
+    List<Route> routes(Alert alert, String group, Predicate<Route> wanted) {
         return tree.map(root -> root.match(alert.labels())).orElse(List.of()).stream()
                 .filter(route ->
-                        reaches(route, key)
-                                && route.groupKey(groups.labelsOf(route, alert))
-                                        .equals(key.group()))
+                        wanted.test(route)
+                                && route.groupKey(groups.labelsOf(route, alert)).equals(group))
                 .toList();
     }
 }

@@ -39,10 +39,13 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OverrideSchema;
+import tocsin.oncall.internal.PagingState;
+import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
@@ -54,6 +57,7 @@ import tocsin.pipeline.internal.Backlog;
 import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.Holds;
@@ -122,6 +126,8 @@ public final class AlertPipeline {
     private final LostRouting lostRouting;
     private final int groupLimit;
     private PipelineConfig config;
+    private OnCallConfig onCall = OnCallConfig.NONE;
+    private boolean silencesChanged;
     private Inhibitor inhibitor;
     private Calendar calendar;
     private final Views views;
@@ -183,9 +189,7 @@ public final class AlertPipeline {
                         loop,
                         recorder,
                         registry);
-        notifications
-                .unwrap(ReceiptFollower.class)
-                .follow(replies(), alert -> !silences.muting(alert.labels(), loop.now()).isEmpty());
+        notifications.unwrap(ReceiptFollower.class).follow(replies(), this::isSilenced);
         this.missed =
                 new BacklogTable(
                         parts.replication().open(new BacklogSchema(settings.keepResolved()), loop),
@@ -206,7 +210,9 @@ public final class AlertPipeline {
         this.config = config;
         this.inhibitor = inhibitor(config);
         this.calendar = new Calendar(config.timeIntervals());
+        useReach();
         this.notifications.use(rules());
+        silences.listen(this::stopSilencedSteps);
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
         this.backlog =
@@ -235,6 +241,38 @@ public final class AlertPipeline {
                 new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);
         lostRouting = new LostRouting(registry);
+    }
+
+    private void useReach() {
+        escalations
+                .unwrap(StepPages.class)
+                .use(
+                        new Reach(
+                                ConfiguredReach.integrations(config.receivers()),
+                                config.outbox(),
+                                onCall,
+                                rosters::get));
+    }
+
+    private Reach reach() {
+        return escalations.unwrap(StepPages.class).reach();
+    }
+
+    /// Waits a moment, so that many new silences cost one pass over the escalating alerts.
+    private void stopSilencedSteps() {
+        if (!silencesChanged) {
+            silencesChanged = true;
+            loop.after(
+                    Duration.ofSeconds(1),
+                    () -> {
+                        silencesChanged = false;
+                        notifications.unwrap(PagingState.class).stopSilenced(this::isSilenced);
+                    });
+        }
+    }
+
+    private boolean isSilenced(Alert alert) {
+        return !silences.muting(alert.labels(), loop.now()).isEmpty();
     }
 
     private Silences openSilences(Parts parts, PipelineSettings settings) {
@@ -335,6 +373,7 @@ public final class AlertPipeline {
                                 new BacklogRouting(
                                         config.route(),
                                         config.receivers(),
+                                        reach(),
                                         config.inhibitRules(),
                                         List.of(calendar.activeTimes(), calendar.muteTimes()),
                                         notifications::groupKey)),
@@ -363,7 +402,7 @@ public final class AlertPipeline {
                 .begin();
         isolation.begin();
         duty.begin();
-        lostRouting.begin();
+        lostRouting.begin(config.route(), reach());
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
         var needsResolution = new ArrayList<Alert>();
@@ -385,8 +424,9 @@ public final class AlertPipeline {
 
     /// Replaces the configuration.
     public void use(PipelineConfig newConfig) {
-        lostRouting.changed(config, newConfig, views::firing);
         config = newConfig;
+        useReach();
+        lostRouting.changed(config.route(), reach(), views::firing);
         duty.use(newConfig.route());
         views.reloaded();
         inhibitor = inhibitor(newConfig);
@@ -675,9 +715,24 @@ public final class AlertPipeline {
 
     private final class Host implements OnCallHost {
         @Override
-        public void use(OnCallConfig onCall) {
+        public void use(OnCallConfig newOnCall) {
+            onCall = newOnCall;
             rosters.use(onCall.schedules());
-            escalations.unwrap(StepPages.class).use(onCall, rosters::get);
+        }
+
+        @Override
+        public Reach reach() {
+            return AlertPipeline.this.reach();
+        }
+
+        @Override
+        public List<DeadEnd> deadEnds() {
+            return lostRouting.deadEnds();
+        }
+
+        @Override
+        public Map<String, Set<Alert>> failedPages() {
+            return notifications.unwrap(PagingState.class).failedPages();
         }
 
         @Override

@@ -24,6 +24,7 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
 import tocsin.oncall.internal.Page;
+import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.pipeline.DeliveryStatus.Rank;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -146,22 +148,12 @@ final class Explainer {
                         nextFlush.filter(_ -> isMember),
                         missed.isPresent() ? skipped(route).orElse(Muted.NOT) : muted(inactive));
 
+        int known = statuses.size();
         var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
-        if (integrations.isEmpty() && !sources.escalations().escalates(route.receiver())) {
-            statuses.add(DeliveryStatus.noIntegrations(route.receiver()));
-        }
-        notifications
-                .fallback(route.receiver())
-                .ifPresent(fallback -> {
-                    String condition =
-                            "Fallback: used only if %s cannot be notified for %s"
-                                    .formatted(
-                                            route.receiver(),
-                                            DurationText.format(fallback.after()));
-                    integrations.addAll(
-                            integrations(group, fallback.receiver(), Optional.of(condition)));
-                });
         integrations.addAll(escalations(group));
+        if (statuses.stream().skip(known).allMatch(status -> status.rank() == Rank.UNUSED)) {
+            statuses.add(beforeFirstStep(group));
+        }
         return new Explanation.Way(
                 route.id(),
                 route.receiver(),
@@ -171,6 +163,42 @@ final class Explainer {
                 calendar.mutedBy(route, now),
                 inactive,
                 integrations);
+    }
+
+    private StepPages steps() {
+        return sources.escalations().unwrap(StepPages.class);
+    }
+
+    private Optional<Instant> start(Membership group) {
+        return sources.escalations()
+                .start(new IncidentKey(group.key(), group.route().receiver()), alert.fingerprint());
+    }
+
+    /// Why a receiver without integrations of its own has notified nobody.
+    private DeliveryStatus beforeFirstStep(Membership group) {
+        String receiver = group.route().receiver();
+        if (steps().reach().discards(receiver)) {
+            return DeliveryStatus.noIntegrations(receiver);
+        }
+        if (alert.isResolved(now)) {
+            return resolution("not sent: no step of " + receiver + " has the alert as firing");
+        }
+        if (group.muted().isEmpty() && acknowledgement().isPresent()) {
+            return DeliveryStatus.notSent(Reason.ACKNOWLEDGED, acknowledgement().get());
+        }
+        return start(group)
+                .filter(_ -> group.muted().isEmpty())
+                .flatMap(start ->
+                        steps().chain(group.key(), receiver, start).pages().stream().findFirst())
+                .map(page ->
+                        DeliveryStatus.waiting(
+                                Reason.NOT_NEEDED,
+                                "the first step of "
+                                        + receiver
+                                        + " is due at "
+                                        + time(page.first())))
+                .orElseGet(() ->
+                        firing(group, new LogKey(group.key(), receiver, "", 0), Optional.empty()));
     }
 
     /// Why a route would not have notified the alert, if it is a missed incident.
@@ -184,30 +212,50 @@ final class Explainer {
                                         : Detail.IncidentSkipped.summary(skip.reason())));
     }
 
-    /// The receivers that the steps lead to, and those of people who were on call earlier.
+    /// The fallback, the receivers that the steps lead to, and those that they led to earlier.
     private List<Explanation.Ear> escalations(Membership group) {
         String primary = group.route().receiver();
-        var key = new IncidentKey(group.key(), primary);
-        Optional<Instant> start = sources.escalations().start(key, alert.fingerprint());
+        Reach reach = steps().reach();
+        Optional<Instant> start = start(group);
         var first = new LinkedHashMap<String, Page>();
-        sources
-                .escalations()
-                .unwrap(StepPages.class)
-                .pages(key.group(), key.receiver(), start.orElse(now))
-                .stream()
-                .filter(page -> !page.receiver().equals(primary))
-                .sorted(Comparator.comparing(Page::first))
-                .forEach(page -> first.putIfAbsent(page.receiver(), page));
+        if (reach.escalates(primary)) {
+            steps().chain(group.key(), primary, start.orElse(now))
+                    .pages()
+                    .forEach(page -> first.putIfAbsent(page.receiver(), page));
+            first.remove(primary);
+        }
         var explained = new ArrayList<Explanation.Ear>();
-        first.forEach((receiver, page) ->
-                explained.addAll(
-                        integrations(
-                                group,
-                                receiver,
-                                Optional.of(escalation(page, primary, start.isPresent())),
-                                status -> withGap(status, page, primary))));
-        for (String receiver : sources.escalations().receivers(primary)) {
-            if (!first.containsKey(receiver) && wasNotified(group, receiver)) {
+        var earlier = new LinkedHashSet<>(reach.others(primary));
+        earlier.removeAll(first.keySet());
+        reach.fallback(primary)
+                .ifPresent(fallback -> {
+                    if (earlier.remove(fallback.receiver())) {
+                        String condition =
+                                "Fallback: used only if %s cannot be notified for %s"
+                                        .formatted(primary, DurationText.format(fallback.after()));
+                        explained.addAll(
+                                integrations(group, fallback.receiver(), Optional.of(condition)));
+                    }
+                });
+        first.forEach((receiver, page) -> {
+            if (reach.integrations(receiver).isEmpty()
+                    && start.isPresent()
+                    && !page.first().isAfter(now)) {
+                statuses.add(DeliveryStatus.noIntegrations(receiver).and(page.describe(primary)));
+            }
+            String condition =
+                    group.muted().isEmpty()
+                            ? escalation(page, primary, start.isPresent())
+                            : NOT_ESCALATED + group.muted().text();
+            explained.addAll(
+                    integrations(
+                            group,
+                            receiver,
+                            Optional.of(condition),
+                            status -> withGap(status, page, primary)));
+        });
+        for (String receiver : earlier) {
+            if (wasNotified(group, receiver)) {
                 explained.addAll(
                         integrations(
                                 group, receiver, Optional.of(NOT_ESCALATED + "no longer on call")));
@@ -216,10 +264,11 @@ final class Explainer {
         return explained;
     }
 
-    /// Says so if a notification was sent only because a schedule has nobody on call.
+    /// Says so if a notification was sent only because a schedule has nobody who can be reached.
     private DeliveryStatus withGap(DeliveryStatus status, Page page, String primary) {
         boolean isGap =
                 page.cause() instanceof Page.Unknown
+                        || page.cause() instanceof Page.Unreachable
                         || (page.cause() instanceof Page.Nobody nobody && !nobody.next());
         if (!isGap || page.first().isAfter(now) || status.reason() != Reason.SENT) {
             return status;
@@ -275,7 +324,11 @@ final class Explainer {
                             .filter(_ -> condition.isEmpty())
                             .map(Muted::status)
                             .or(() -> pending(group, key, last))
-                            .or(() -> unused(condition, last))
+                            .or(() ->
+                                    unused(condition, last)
+                                            .filter(_ ->
+                                                    group.muted().isEmpty()
+                                                            || lastDelivery(key).isEmpty()))
                             .orElseGet(() ->
                                     alert.isResolved(now)
                                             ? resolved(group, key, integration, last)

@@ -1,27 +1,46 @@
 package tocsin.pipeline;
 
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.notify.Receiver;
+import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.internal.Reach;
+import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.routing.Route;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/// Reports the firing alerts that reached an integration before a change of the configuration, and
-/// reach none after it. Such a change is valid, but is rarely meant.
+/// Reports the dead ends of the configuration, and the receivers and firing alerts that a change
+/// has left without any integration. Such a change is valid, but is rarely meant.
 final class LostRouting {
     private static final Logger LOG = LoggerFactory.getLogger(LostRouting.class);
 
     private final Counter lost;
-    private boolean watching;
+    private Optional<Routing> current = Optional.empty();
+    private volatile List<DeadEnd> deadEnds = List.of();
+
+    /// @param working the routes' receivers that reach an integration
+    private record Routing(Route tree, Set<String> working) {
+        static Routing of(Route tree, Reach reach) {
+            Set<String> working = ConfiguredReach.routed(tree);
+            working.removeIf(reach::discards);
+            return new Routing(tree, working);
+        }
+
+        boolean notifies(Alert alert) {
+            return tree.match(alert.labels()).stream()
+                    .anyMatch(route -> working.contains(route.receiver()));
+        }
+    }
 
     LostRouting(PrometheusRegistry registry) {
         lost =
@@ -31,22 +50,54 @@ final class LostRouting {
                                 "Firing alerts that a change of the configuration left without any"
                                         + " integration.")
                         .register(registry);
+        GaugeWithCallback.builder()
+                .name("tocsin_config_dead_ends")
+                .help("People, steps and fallbacks in the configuration that reach no integration.")
+                .callback(gauge -> gauge.call(deadEnds.size()))
+                .register(registry);
     }
 
     /// Starts to report. The changes before this only assemble the first configuration.
-    void begin() {
-        watching = true;
+    void begin(Route tree, Reach reach) {
+        current = Optional.of(Routing.of(tree, reach));
+        var known = new HashSet<>(deadEnds);
+        deadEnds = ConfiguredReach.deadEnds(tree, reach);
+        deadEnds.stream()
+                .filter(each -> !known.contains(each))
+                .forEach(each ->
+                        LOG.atWarn()
+                                .addKeyValue("problem", each.text())
+                                .log("The configuration has a dead end"));
     }
 
-    void changed(PipelineConfig before, PipelineConfig after, Supplier<List<Alert>> firing) {
-        if (!watching
-                || after.receivers().stream().noneMatch(each -> each.integrations().isEmpty())) {
+    /// Thread-safe.
+    List<DeadEnd> deadEnds() {
+        return deadEnds;
+    }
+
+    void changed(Route tree, Reach reach, Supplier<List<Alert>> firing) {
+        if (current.isEmpty()) {
             return;
         }
+        Routing before = current.get();
+        begin(tree, reach);
+        Routing after = current.orElseThrow();
+        Set<String> discarding = ConfiguredReach.routed(tree);
+        discarding.removeAll(after.working());
+        if (discarding.isEmpty()) {
+            return;
+        }
+        discarding.stream()
+                .filter(before.working()::contains)
+                .forEach(name ->
+                        LOG.atWarn()
+                                .addKeyValue("receiver", name)
+                                .log(
+                                        "A change of the configuration has left a receiver without"
+                                                + " any integration or step"));
         List<Alert> alerts =
                 firing.get().stream()
-                        .filter(notifies(after).negate())
-                        .filter(notifies(before))
+                        .filter(alert -> !after.notifies(alert) && before.notifies(alert))
                         .toList();
         if (!alerts.isEmpty()) {
             lost.inc(alerts.size());
@@ -57,16 +108,5 @@ final class LostRouting {
                             "A change of the configuration has left firing alerts without any"
                                     + " integration");
         }
-    }
-
-    private static Predicate<Alert> notifies(PipelineConfig config) {
-        Set<String> working =
-                config.receivers().stream()
-                        .filter(each -> !each.integrations().isEmpty())
-                        .map(Receiver::name)
-                        .collect(Collectors.toSet());
-        return alert ->
-                config.route().match(alert.labels()).stream()
-                        .anyMatch(route -> working.contains(route.receiver()));
     }
 }

@@ -152,8 +152,12 @@ final class IncidentsTest {
         keepFiring(a, alert, 30);
         assertThat(world.sent).noneMatch(line -> line.contains("chat"));
         a.pipeline.acks().withdraw(alert, "ann");
-        keepFiring(a, alert, 1);
-        assertThat(world.sent).anyMatch(line -> line.contains("chat, first notification: +1"));
+        keepFiring(a, alert, 6);
+        assertThat(world.sent)
+                .as("a withdrawal starts the steps again")
+                .containsSubsequence(
+                        "2040s pager, repeat interval elapsed: +1",
+                        "2340s chat, first notification: +1");
     }
 
     /// Posts an alert, and resolves it once it is notified and silenced.

@@ -1,5 +1,6 @@
 package tocsin.oncall.internal;
 
+import tocsin.labels.Scope;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 
@@ -19,12 +20,14 @@ import java.util.Optional;
 /// @param teamPolicies by receiver
 /// @param schedules by name
 /// @param heartbeats by name
+/// @param owners the teams of receivers
 public record OnCallConfig(
         Optional<List<Step>> defaultSteps,
         Map<String, List<Step>> steps,
         Map<String, TeamPolicy> teamPolicies,
         Map<String, Schedule> schedules,
-        Map<String, Heartbeat> heartbeats) {
+        Map<String, Heartbeat> heartbeats,
+        Map<String, Scope> owners) {
     /// Adds nothing to the delivery policies.
     public static final OnCallConfig NONE =
             new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of());
@@ -34,6 +37,17 @@ public record OnCallConfig(
         teamPolicies = Map.copyOf(teamPolicies);
         schedules = Map.copyOf(schedules);
         heartbeats = Map.copyOf(heartbeats);
+        owners = Map.copyOf(owners);
+    }
+
+    /// The sections of one file.
+    public OnCallConfig(
+            Optional<List<Step>> defaultSteps,
+            Map<String, List<Step>> steps,
+            Map<String, TeamPolicy> teamPolicies,
+            Map<String, Schedule> schedules,
+            Map<String, Heartbeat> heartbeats) {
+        this(defaultSteps, steps, teamPolicies, schedules, heartbeats, Map.of());
     }
 
     /// Without heartbeats.
@@ -98,6 +112,11 @@ public record OnCallConfig(
             allSchedules.putAll(team.schedules);
         }
         return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats);
+    }
+
+    /// The same with the teams of receivers.
+    public OnCallConfig ownedBy(Map<String, Scope> teams) {
+        return new OnCallConfig(defaultSteps, steps, teamPolicies, schedules, heartbeats, teams);
     }
 
     /// The server's delivery policies, with those of teams added.

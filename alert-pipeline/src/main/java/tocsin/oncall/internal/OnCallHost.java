@@ -1,10 +1,26 @@
 package tocsin.oncall.internal;
 
+import tocsin.alert.Alert;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /// What schedules and heartbeats need of a pipeline. `AlertPipeline.unwrap` returns it.
+
 public interface OnCallHost {
     /// Replaces the escalation steps and schedules. The pipeline's configuration must be replaced
     /// next.
     void use(OnCallConfig onCall);
+
+    /// Whom the receivers reach. Thread-safe.
+    Reach reach();
+
+    /// The dead ends of the configuration. Thread-safe.
+    List<DeadEnd> deadEnds();
+
+    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+    Map<String, Set<Alert>> failedPages();
 
     /// The schedules and their overrides.
     Rosters rosters();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// A schedule with its overrides. [#at] is the one definition of who is on call; everything else
@@ -32,8 +34,10 @@ public final class Roster {
     private final Set<String> receivers;
     private final CalendarShifts calendar;
 
-    /// The result of [#next], by the boundary up to which it holds.
+    /// The results of [#next] and [#backup], by the boundary up to which they hold.
     private final Map<Instant, List<String>> following = new ConcurrentHashMap<>();
+
+    private final Map<Instant, List<String>> backups = new ConcurrentHashMap<>();
 
     public Roster(Schedule schedule, List<ShiftOverride> overrides) {
         this.schedule = schedule;
@@ -89,6 +93,17 @@ public final class Roster {
 
     /// Who is on call, and why: the highest level that has anybody, and then the overrides.
     public Map<String, Shift.Source> at(Instant at) {
+        Map<String, Shift.Source> people = planned(at);
+        for (ShiftOverride each : overrides) {
+            if (each.appliesAt(at)
+                    && (each.remove().isEmpty() || people.remove(each.remove().get()) != null)) {
+                each.add().ifPresent(name -> people.putIfAbsent(name, Shift.Source.OVERRIDE));
+            }
+        }
+        return people;
+    }
+
+    private Map<String, Shift.Source> planned(Instant at) {
         var people = new LinkedHashMap<String, Shift.Source>();
         int highest = Integer.MIN_VALUE;
         for (Rotation rotation : schedule.rotations()) {
@@ -109,12 +124,7 @@ public final class Roster {
         if (events.level() >= highest) {
             events.people().forEach(name -> people.putIfAbsent(name, Shift.Source.CALENDAR));
         }
-        for (ShiftOverride each : overrides) {
-            if (each.appliesAt(at)
-                    && (each.remove().isEmpty() || people.remove(each.remove().get()) != null)) {
-                each.add().ifPresent(name -> people.putIfAbsent(name, Shift.Source.OVERRIDE));
-            }
-        }
+
         return people;
     }
 
@@ -135,10 +145,15 @@ public final class Roster {
 
     /// The first instant of a period at which the people on call pass a test.
     public Optional<Instant> first(Instant from, Duration within, Predicate<Set<String>> test) {
+        return firstBoundary(from, within, at -> test.test(at(at).keySet()));
+    }
+
+    private Optional<Instant> firstBoundary(
+            Instant from, Duration within, Predicate<Instant> test) {
         Instant until = from.plus(within);
         Instant at = from;
         for (int i = 0; i < MAX_BOUNDARIES && at.isBefore(until); i++) {
-            if (test.test(at(at).keySet())) {
+            if (test.test(at)) {
                 return Optional.of(at);
             }
             at = nextBoundary(at).orElse(until);
@@ -154,23 +169,44 @@ public final class Roster {
 
     /// The first people to come on call who are not on call at `at`.
     public List<String> next(Instant at) {
-        Optional<Instant> boundary = nextBoundary(at);
-        if (boundary.isEmpty()) {
-            return List.of();
+        return firstOthers(at, at(at).keySet(), this::at, following);
+    }
+
+    /// Whom a step with `next` pages: the next people of the rotations and the calendar who are
+    /// neither on call nor away at `at`. Later overrides do not count.
+    public List<String> backup(Instant at) {
+        var skipped = new HashSet<>(at(at).keySet());
+        overrides.stream()
+                .filter(each -> each.appliesAt(at))
+                .forEach(each -> each.remove().ifPresent(skipped::add));
+        return firstOthers(at, skipped, this::planned, backups);
+    }
+
+    private List<String> firstOthers(
+            Instant at,
+            Set<String> skipped,
+            Function<Instant, Map<String, Shift.Source>> people,
+            Map<Instant, List<String>> cache) {
+        if (cache.size() > MAX_CACHED) {
+            cache.clear();
         }
-        if (following.size() > MAX_CACHED) {
-            following.clear();
-        }
-        Set<String> current = at(at).keySet();
-        return following.computeIfAbsent(
-                boundary.get(),
-                from ->
-                        first(from, HORIZON, people -> !current.containsAll(people))
-                                .map(handoff ->
-                                        at(handoff).keySet().stream()
-                                                .filter(name -> !current.contains(name))
-                                                .toList())
-                                .orElse(List.of()));
+        Function<Instant, List<String>> others =
+                time ->
+                        people.apply(time).keySet().stream()
+                                .filter(name -> !skipped.contains(name))
+                                .toList();
+        return nextBoundary(at)
+                .map(boundary ->
+                        cache.computeIfAbsent(
+                                boundary,
+                                from ->
+                                        firstBoundary(
+                                                        from,
+                                                        HORIZON,
+                                                        time -> !others.apply(time).isEmpty())
+                                                .map(others)
+                                                .orElse(List.of())))
+                .orElse(List.of());
     }
 
     /// Since when a test has held without a break, given that it holds at `now`. The result is not

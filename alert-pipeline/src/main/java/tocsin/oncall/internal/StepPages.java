@@ -4,27 +4,44 @@ import tocsin.alert.Alert;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// The pages that the steps of escalations give. `Escalations.unwrap` returns it.
 public interface StepPages {
-    /// Tells which receivers are not worth waiting for.
-    interface Refusals {
-        /// Whether a receiver refuses a group, or has been sent it since a time and reached nobody.
-        boolean test(String group, String receiver, Instant since);
+    /// Replaces the configuration. The delivery policies must be replaced next.
+    void use(Reach reach);
+
+    /// The configuration in force. Thread-safe.
+    Reach reach();
+
+    /// Sets how the notifications of each group have gone.
+    void follow(Function<String, Deliveries> byGroup);
+
+    /// Starts, passes on and stops the timers of a group's alerts. The caller sends the pages that
+    /// are due at once.
+    void flushed(GroupFlush flush);
+
+    /// Stops the timers of muted alerts between flushes, and reports them.
+    void stop(Predicate<Alert> isMuted, Stopped listener);
+
+    /// Gets the alerts of a group whose timers were stopped.
+    interface Stopped {
+        void accept(String group, String receiver, List<Alert> alerts);
     }
 
-    /// Replaces the steps and schedules. The delivery policies must be replaced next.
-    void use(OnCallConfig config, Function<String, Optional<Roster>> byName);
-
-    /// Sets the test of whether a group cannot be delivered to a receiver.
-    void skipRefusing(Refusals test);
-
-    /// The pages of the alerts that have this start, whether or not they are due.
-    List<Page> pages(String group, String receiver, Instant start);
+    /// The chain of a group's alerts that have this start.
+    Chain chain(String group, String receiver, Instant start);
 
     /// Gives the pages that are due for an alert, latest first. The function is valid for one task
     /// of the loop.
     Function<Alert, List<Page>> duePages(String group, String receiver);
+
+    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+    ///
+    /// @param hasGroup whether a group key and receiver still have a route
+    Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup);
 }

@@ -5,10 +5,16 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.Page;
+import tocsin.oncall.internal.Reach;
 import tocsin.routing.Route;
 
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The part of the configuration that decides about missed incidents.
@@ -17,6 +23,7 @@ import java.util.stream.Stream;
 public record BacklogRouting(
         Route tree,
         List<Receiver> receivers,
+        Reach reach,
         List<InhibitRule> inhibitRules,
         List<MuteStage> timeIntervals,
         BiFunction<Route, Alert, String> groupKeys) {
@@ -24,13 +31,32 @@ public record BacklogRouting(
         return tree.match(alert.labels());
     }
 
-    /// The integrations that a route notifies of an alert.
+    /// The integrations that a route and its steps can notify of an alert.
     Stream<LogKey> keys(Route route, Alert alert) {
+        var names = new HashSet<>(Set.of(route.receiver()));
+        if (reach.escalates(route.receiver())) {
+            names.addAll(reach.others(route.receiver()));
+        }
+        return keys(route, alert, names);
+    }
+
+    /// Those that it would notify at once.
+    Stream<LogKey> firstKeys(Route route, Alert alert, Instant now) {
+        return keys(
+                route,
+                alert,
+                reach.of(route.receiver(), now).due(now).stream()
+                        .map(Page::receiver)
+                        .collect(Collectors.toSet()));
+    }
+
+    private Stream<LogKey> keys(Route route, Alert alert, Set<String> names) {
         String group = groupKeys.apply(route, alert);
         return receivers.stream()
-                .filter(receiver -> receiver.name().equals(route.receiver()))
-                .flatMap(receiver -> receiver.integrations().stream())
-                .map(integration -> integration.key(group, route.receiver()));
+                .filter(receiver -> names.contains(receiver.name()))
+                .flatMap(receiver ->
+                        receiver.integrations().stream()
+                                .map(integration -> integration.key(group, receiver.name())));
     }
 
     boolean canBeInhibited(Alert alert) {

@@ -91,7 +91,7 @@ record DeliveryProgress(
         Alert alert = incident.alert();
         return current.routes(alert).stream()
                 .filter(route -> !incident.skips().containsKey(route.id()))
-                .flatMap(route -> current.keys(route, alert))
+                .flatMap(route -> current.firstKeys(route, alert, loop.now()))
                 .filter(key ->
                         notifications
                                 .log()

@@ -162,9 +162,9 @@ final class HiddenIncidents {
     }
 
     private boolean lacks(Alert ended, Route route) {
-        List<LogKey> keys = parts.routing().get().keys(route, ended).toList();
-        return !keys.isEmpty()
-                && keys.stream()
+        BacklogRouting routing = parts.routing().get();
+        return routing.firstKeys(route, ended, parts.loop().now()).findAny().isPresent()
+                && routing.keys(route, ended)
                         .noneMatch(key ->
                                 progress.hasGot(key, ended)
                                         || parts.mutedResolutions().hasGot(key, ended));

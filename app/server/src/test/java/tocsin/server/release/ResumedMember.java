@@ -27,6 +27,7 @@ import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
+import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.ScheduleNotices;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.AlertPipeline;
@@ -161,7 +162,8 @@ final class ResumedMember implements AutoCloseable {
                         new Heartbeats(mesh, loop, peers, notices, metrics),
                         calendars,
                         new ScheduleNotices(
-                                mesh, loop, host.rosters(), calendars::problems, notices));
+                                mesh, loop, host.rosters(), calendars::problems, notices),
+                        new PagingFailures(loop, host, notices, registry));
         part.heartbeats().use(config.heartbeats());
         calendars.use(config.schedules());
         part.start();

@@ -7,6 +7,7 @@ import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
+import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.ScheduleNotices;
 import tocsin.server.member.cluster.MeshPart;
@@ -16,10 +17,14 @@ import tocsin.server.member.environment.Work;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Runs heartbeats, calendars and the notices of schedules on the pipeline's loop. They are not
-/// part of the pipeline, because a replay finds their alerts in the history.
+/// Runs heartbeats, calendars and the notices of schedules and failed pages on the pipeline's loop.
+/// They are not part of the pipeline, because a replay finds their alerts in the history.
 public record OnCallPart(
-        EventLoop loop, Heartbeats heartbeats, Calendars calendars, ScheduleNotices schedules) {
+        EventLoop loop,
+        Heartbeats heartbeats,
+        Calendars calendars,
+        ScheduleNotices schedules,
+        PagingFailures failures) {
     public static OnCallPart open(
             PipelinePart pipeline,
             MeshPart mesh,
@@ -68,7 +73,12 @@ public record OnCallPart(
                                                     loop,
                                                     rosters,
                                                     calendars::problems,
-                                                    notices));
+                                                    notices),
+                                            new PagingFailures(
+                                                    loop,
+                                                    pipeline.pipeline().unwrap(OnCallHost.class),
+                                                    notices,
+                                                    environment.registry()));
                                 })
                         .join();
         part.use(config);
@@ -79,6 +89,7 @@ public record OnCallPart(
         loop.surely(heartbeats::start);
         loop.surely(calendars::start);
         loop.surely(schedules::start);
+        loop.surely(failures::start);
     }
 
     /// Call it after the pipeline has got the same configuration.
@@ -88,6 +99,7 @@ public record OnCallPart(
                             heartbeats.use(config.heartbeats());
                             calendars.use(config.schedules());
                             schedules.reloaded();
+                            failures.reloaded();
                         },
                         loop)
                 .join();
