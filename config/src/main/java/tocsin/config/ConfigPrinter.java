@@ -2,8 +2,9 @@ package tocsin.config;
 
 import tocsin.config.Printable.Block;
 import tocsin.config.Printable.Items;
-import tocsin.config.Shapes.Default;
-import tocsin.config.Shapes.Field;
+import tocsin.config.internal.Shapes;
+import tocsin.config.internal.Shapes.Default;
+import tocsin.config.internal.Shapes.Field;
 import tocsin.labels.MatcherParser;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Mapping;

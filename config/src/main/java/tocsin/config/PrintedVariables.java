@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.Shapes;
 import tocsin.url.WebUrl;
 import tocsin.yaml.YamlNode.Scalar;
 

@@ -1,6 +1,7 @@
 package tocsin.config;
 
-import tocsin.config.Shapes.Field;
+import tocsin.config.internal.Shapes;
+import tocsin.config.internal.Shapes.Field;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Mapping;

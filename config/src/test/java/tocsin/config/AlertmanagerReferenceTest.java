@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import tocsin.config.internal.OwnKeys;
+import tocsin.config.internal.Shapes;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -128,6 +130,15 @@ final class AlertmanagerReferenceTest {
     }
 
     @Test
+    void aRollbackWarnsOfExactlyTheAdditions() {
+        for (Key key : KEYS) {
+            assertThat(OwnKeys.in(yamlWith(key.parents(), key.name())))
+                    .as("%s", key)
+                    .isEqualTo(key.isAddition() ? Set.of(key.name()) : Set.of());
+        }
+    }
+
+    @Test
     void defaultsAreThoseOfTheSchema() {
         for (Key key : KEYS) {
             String expected =
@@ -166,11 +177,16 @@ final class AlertmanagerReferenceTest {
                                 .doesNotContain("unknown field"));
     }
 
-    private static String problemsWith(List<Shapes.Field> parents, String key) {
+    private static String yamlWith(List<Shapes.Field> parents, String key) {
         String yaml = "{" + key + ": x}";
         for (Shapes.Field parent : parents.reversed()) {
             yaml = (parent.isBlocks() ? "{%s: [%s]}" : "{%s: %s}").formatted(parent.name(), yaml);
         }
+        return yaml;
+    }
+
+    private static String problemsWith(List<Shapes.Field> parents, String key) {
+        String yaml = yamlWith(parents, key);
         var problems = new Problems();
         OfflineReader.with(Map.of()).read(Path.of("alertmanager.yml"), yaml, problems);
         return problems.report();

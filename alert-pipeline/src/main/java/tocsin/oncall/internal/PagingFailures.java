@@ -121,7 +121,7 @@ public final class PagingFailures {
                         "Every step and fallback of %s has failed for %s"
                                 .formatted(receiver, listed),
                         "description",
-                        "The errors are on the Receivers page, and in `tocsin outbox list`."));
+                        "The errors are on the Receivers page, and in `tocsin outbox show`."));
     }
 
     private static String name(Alert alert) {

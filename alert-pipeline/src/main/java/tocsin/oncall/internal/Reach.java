@@ -106,6 +106,11 @@ public final class Reach {
         return names().stream().filter(this::discards).collect(Collectors.toSet());
     }
 
+    /// The receivers that reach an integration.
+    public Set<String> working() {
+        return names().stream().filter(name -> !discards(name)).collect(Collectors.toSet());
+    }
+
     /// The other receivers that can get a receiver's alerts, at any time and after any failure.
     public Set<String> others(String receiver) {
         var names = new LinkedHashSet<String>();

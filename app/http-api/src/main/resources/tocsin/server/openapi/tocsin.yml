@@ -121,10 +121,10 @@ paths:
   /api/tocsin/v1/schedules:
     get:
       summary: List who is on call
-      description: "`until` is absent if nothing changes within a year."
+      description: "`until` is absent if nothing changes within a year. `next` takes over, and `backup` is whom a step with `next: true` pages."
       parameters: [{name: at, in: query, description: "Default: now", schema: {type: string}}]
       responses:
-        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, until: {type: string}, onCall: {type: array, items: {type: string}}, next: {type: array, items: {type: string}}}}}}}}
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, until: {type: string}, onCall: {type: array, items: {type: string}}, next: {type: array, items: {type: string}}, backup: {type: array, items: {type: string}}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/shifts:
     get:
@@ -443,6 +443,13 @@ paths:
       summary: Get the health of each integration
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/IntegrationHealth"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/receivers/steps:
+    get:
+      summary: List whom each receiver would page for a new alert
+      parameters: [{name: name, in: query, description: "Default: all receivers", schema: {type: string}}, {name: at, in: query, description: "Default: now", schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ReceiverSteps"}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/receivers/test:
     post:
@@ -922,6 +929,22 @@ components:
         warnings: {type: array, items: {type: string}}
         next: {type: string}
         events: {type: array, items: {$ref: "#/components/schemas/Event"}}
+    ReceiverSteps:
+      type: object
+      properties:
+        receiver: {type: string}
+        discards: {type: boolean, description: Whether its alerts reach no integration}
+        steps:
+          type: array
+          items:
+            type: object
+            properties:
+              after: {type: string}
+              every: {type: string, description: Empty unless it is repeated}
+              receiver: {type: string}
+              integrations: {type: array, items: {type: string}}
+              person: {type: string, description: Empty unless a schedule has chosen one}
+              reason: {type: string}
     NoiseReport:
       type: object
       required: [summary, since, until, night, complete, warnings, notifications, atNight, rules, receivers, days, hours, flapping]

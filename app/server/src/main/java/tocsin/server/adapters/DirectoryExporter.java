@@ -7,6 +7,7 @@ import tocsin.server.cli.export.Exporter;
 import tocsin.server.configs.DocumentKey;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.migration.AlertmanagerExport;
+import tocsin.server.reload.RollbackWarnings;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ public final class DirectoryExporter implements Exporter {
         AlertmanagerExport.Summary written =
                 AlertmanagerExport.export(data, target, retention, Instant.now());
         var warnings = new ArrayList<>(written.warnings());
+        warnings.addAll(new RollbackWarnings(data).read());
         warnings.addAll(uploadedConfiguration(data));
         return new Summary(written.silences(), written.notifications(), warnings);
     }

@@ -1,7 +1,6 @@
 package tocsin.server.adapters;
 
 import tocsin.metering.internal.RequestMemory;
-import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.prometheus.MetadataSource;
@@ -72,10 +71,7 @@ public record MemberTrials(
         PipelineConfig pipeline = loaded.routing().pipeline();
         return new AlertRouting(
                 pipeline.route(),
-                pipeline.receivers().stream()
-                        .filter(each -> each.integrations().isEmpty())
-                        .map(Receiver::name)
-                        .collect(Collectors.toSet()),
+                loaded.reach().discarding(),
                 loaded.own().externalLabels(),
                 loaded.own().outgoing().alerting().relabel());
     }

@@ -100,7 +100,6 @@ public record PipelineExplainSource(
 
     @Override
     public boolean discards(String receiver) {
-        return part.config().pipeline().receivers().stream()
-                .anyMatch(each -> each.name().equals(receiver) && each.integrations().isEmpty());
+        return part.reach().discards(receiver);
     }
 }

@@ -19,6 +19,9 @@ import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.Place;
@@ -103,6 +106,21 @@ public final class PipelineOutboxService implements OutboxService {
     @Override
     public List<Receiver> receivers() {
         return part.config().pipeline().receivers();
+    }
+
+    @Override
+    public Reach reach() {
+        return part.reach();
+    }
+
+    @Override
+    public List<DeadEnd> deadEnds() {
+        return part.pipeline().unwrap(OnCallHost.class).deadEnds();
+    }
+
+    @Override
+    public Map<String, Set<Alert>> failedPages() throws InterruptedException {
+        return ask(pipeline -> pipeline.unwrap(OnCallHost.class).failedPages());
     }
 
     @Override

@@ -13,6 +13,7 @@ import tocsin.server.storages.StoragesPart;
 
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// Reloads the configuration. Everything that can fail is done before the member is changed.
 public final class Reloader implements ControlPages.Reloading {
@@ -30,7 +31,8 @@ public final class Reloader implements ControlPages.Reloading {
             StoragesPart storages,
             AlertmanagersPart alertmanagers,
             ShadowRulesPart shadowRules,
-            SelfScraping scraping) {}
+            SelfScraping scraping,
+            Consumer<Configuration> rollbackWarnings) {}
 
     public Reloader(ConfigReader reader, Member member, Followers followers, LoadRecorder loads) {
         this.reader = reader;
@@ -42,6 +44,7 @@ public final class Reloader implements ControlPages.Reloading {
     /// Allows reloads, once the member has started with its first configuration.
     public void started() {
         loads.started();
+        followers.rollbackWarnings().accept(member.config().current());
         started = true;
     }
 
@@ -87,6 +90,7 @@ public final class Reloader implements ControlPages.Reloading {
         followers.scraping().every(read.own().selfScrape());
         followers.shadowRules().use(following);
         member.apply(read, storages);
+        followers.rollbackWarnings().accept(member.config().current());
     }
 
     /// Whether a configuration file has changed since it was last read.

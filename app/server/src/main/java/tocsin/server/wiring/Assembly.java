@@ -44,6 +44,7 @@ import tocsin.server.metrics.TeamMetrics;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.LoadRecorder;
 import tocsin.server.reload.Reloader;
+import tocsin.server.reload.RollbackWarnings;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.StoragesPart;
@@ -130,7 +131,14 @@ public final class Assembly {
                 new Reloader(
                         reader,
                         member,
-                        new Reloader.Followers(storages, alertmanagers, shadowRules, scraping),
+                        new Reloader.Followers(
+                                storages,
+                                alertmanagers,
+                                shadowRules,
+                                scraping,
+                                loaded ->
+                                        new RollbackWarnings(settings.directory())
+                                                .write(loaded, options.configFile())),
                         new LoadRecorder(
                                 reader,
                                 config,

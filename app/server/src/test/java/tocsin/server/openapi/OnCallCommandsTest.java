@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.server.cli.Cli;
 import tocsin.server.cli.command.Streams;
+import tocsin.server.fixture.TestMember;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -24,17 +25,62 @@ final class OnCallCommandsTest {
     @TempDir private Path folder;
 
     private String run(String line) {
-        var out = new ByteArrayOutputStream();
-        var print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        String[] arguments =
+        return execute(
                 Stream.concat(
                                 Stream.of(line.split(" ")),
                                 Stream.of(
                                         "--alertmanager.url=" + member.address(),
                                         "--http.config.file=" + folder.resolve("http.yml")))
-                        .toArray(String[]::new);
+                        .toArray(String[]::new));
+    }
+
+    private static String execute(String... arguments) {
+        var out = new ByteArrayOutputStream();
+        var print = new PrintStream(out, true, StandardCharsets.UTF_8);
         Cli.runIsolated(new Streams(InputStream.nullInputStream(), print, print), arguments);
         return out.toString(StandardCharsets.UTF_8).replaceAll(" +", " ").strip();
+    }
+
+    @Test
+    void checksAndTestsFollowTheStepsOfAReceiver() throws Exception {
+        Path routes =
+                Files.writeString(
+                        folder.resolve("alertmanager.yml"),
+                        """
+                        route: {receiver: pager, routes: [{matchers: [alertname=Lost], receiver: empty}]}
+                        receivers:
+                          - name: pager
+                          - name: empty
+                          - {name: lead, webhook_configs: [{url: 'http://127.0.0.1:1/'}]}
+                        """);
+        Path own =
+                Files.writeString(
+                        folder.resolve("tocsin.yml"),
+                        "outbox: {receivers: {pager: {escalations: [{receiver: lead, after:"
+                                + " 0s}]}}}");
+        Path rules =
+                Files.writeString(
+                        folder.resolve("rules.yml"),
+                        "groups: [{name: g, rules: [{alert: Paged, expr: vector(1)}, {alert: Lost,"
+                                + " expr: vector(2)}]}]");
+        try (var server =
+                TestMember.start(
+                        "--config.file=" + routes,
+                        "--tocsin.config=" + own,
+                        "--storage.path=" + folder.resolve("data"),
+                        "--web.listen-address=127.0.0.1:0",
+                        "--cluster.listen-address=")) {
+            String url = server.api().url();
+            assertThat(
+                            execute("check", "rules", "--url=" + url, rules.toString())
+                                    .lines()
+                                    .filter(line -> line.contains("reach no integration")))
+                    .singleElement()
+                    .asString()
+                    .contains("Lost");
+            assertThat(execute("receiver", "test", "pager", "--alertmanager.url=" + url))
+                    .contains("0s lead a step of pager names it");
+        }
     }
 
     @Test

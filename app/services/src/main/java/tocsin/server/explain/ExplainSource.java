@@ -40,7 +40,7 @@ public interface ExplainSource {
     /// The labels of those of these alerts that are in the store.
     List<Labels> labels(Set<Fingerprint> alerts);
 
-    /// Whether a receiver is configured without integrations.
+    /// Whether a receiver reaches no integration, not even through its steps.
     boolean discards(String receiver);
 
     /// The routes that an alert matches.

@@ -35,7 +35,7 @@ final class PastState {
     /// Today's configuration.
     ///
     /// @param routes those that the alert matches
-    /// @param discards whether a receiver has no integrations
+    /// @param discards whether a receiver reaches no integration
     record Routing(List<Route> routes, Predicate<String> discards, boolean limitsGroups) {}
 
     private final Fingerprint alert;
@@ -91,7 +91,15 @@ final class PastState {
                             (first, next) -> first.detail().equals(next.detail()) ? first : next);
             case DELIVERED, TOLD_ELSEWHERE -> {
                 if (event.firing().contains(alert)) {
-                    muting.remove(route);
+                    // A step's receiver is not the one whose route was muted.
+                    boolean isStep =
+                            event.description() instanceof Detail.Sent sent
+                                    && !sent.escalation().isEmpty();
+                    muting.keySet()
+                            .removeIf(muted ->
+                                    isStep
+                                            ? muted.group().equals(event.group())
+                                            : muted.equals(route));
                 }
                 delivered(destination, event);
             }

@@ -2,6 +2,7 @@ package tocsin.server.shadow;
 
 import tocsin.labels.Labels;
 import tocsin.notify.Integration;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;
@@ -30,7 +31,10 @@ record LocalDiagnosis(AlertPipeline pipeline, GroupNotification copy, Instant no
 
     private Optional<String> receiverProblem() {
         if (integrations().isEmpty()) {
-            return Optional.of("Tocsin has no integration for this receiver");
+            return Optional.of(
+                    pipeline.unwrap(OnCallHost.class).reach().escalates(copy.receiver())
+                            ? "In Tocsin, this receiver notifies others through its escalations"
+                            : "Tocsin has no integration for this receiver");
         }
         return copy.firing().isEmpty()
                         && integrations().stream().noneMatch(Integration::sendResolved)

@@ -14,6 +14,10 @@ import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Reach;
+import tocsin.outbox.OutboxTerms;
+import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 
@@ -64,8 +68,26 @@ public final class TeamConfigs {
             AlertmanagerFile.Read routing,
             List<RuleGroupSpec> rules,
             Scopes scopes,
-            Storages storages) {
-        /// A server with only the embedded store.
+            Storages storages,
+            Reach reach) {
+        /// A server without steps.
+        public Server(
+                AlertmanagerFile.Read routing,
+                List<RuleGroupSpec> rules,
+                Scopes scopes,
+                Storages storages) {
+            this(
+                    routing,
+                    rules,
+                    scopes,
+                    storages,
+                    ConfiguredReach.offline(
+                            routing.pipeline().receivers(),
+                            OutboxTerms.DEFAULT,
+                            OnCallConfig.NONE));
+        }
+
+        /// One that also has only the embedded store.
         public Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Scopes scopes) {
             this(routing, rules, scopes, Storages.NONE);
         }
@@ -166,17 +188,13 @@ public final class TeamConfigs {
         if (document.kind() != TeamDocument.Kind.ALERTMANAGER || document.scope().isEmpty()) {
             return Optional.empty();
         }
-        Stream<Receiver> ofTeams =
-                running.values().stream()
-                        .filter(each ->
-                                each.document().scope().isEmpty()
-                                        || each.document().scope().equals(document.scope()))
-                        .flatMap(TeamConfigs::receivers);
-        Set<String> working =
-                Stream.concat(server.routing().pipeline().receivers().stream(), ofTeams)
-                        .filter(each -> !each.integrations().isEmpty())
-                        .map(Receiver::name)
-                        .collect(Collectors.toSet());
+        var working = new HashSet<>(server.reach().working());
+        running.values().stream()
+                .filter(each ->
+                        each.document().scope().isEmpty()
+                                || each.document().scope().equals(document.scope()))
+                .forEach(each -> working.addAll(reach(each).working()));
+        Reach uploaded = reach(upload);
         Set<String> known =
                 Optional.ofNullable(running.get(document.id())).stream()
                         .flatMap(TeamConfigs::receivers)
@@ -185,7 +203,7 @@ public final class TeamConfigs {
         List<String> emptied =
                 receivers(upload)
                         .filter(each ->
-                                each.integrations().isEmpty() && !known.contains(each.name()))
+                                uploaded.discards(each.name()) && !known.contains(each.name()))
                         .map(each -> each.name().substring(document.name().length()))
                         .filter(working::contains)
                         .toList();
@@ -194,6 +212,11 @@ public final class TeamConfigs {
                 : Optional.of(
                         "%s: these receivers have no integrations, and would replace those of the same name that notify now: %s. Give them their integrations, or other names if they are meant to discard alerts"
                                 .formatted(document.id(), String.join(", ", emptied)));
+    }
+
+    private static Reach reach(CompiledDocument document) {
+        return ConfiguredReach.offline(
+                receivers(document).toList(), OutboxTerms.DEFAULT, document.onCall());
     }
 
     private static Stream<Receiver> receivers(CompiledDocument document) {

@@ -11,6 +11,10 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Reach;
+import tocsin.oncall.internal.Step;
+import tocsin.outbox.OutboxTerms;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleGroupSpec;
@@ -18,6 +22,7 @@ import tocsin.server.teams.TeamDocument.Kind;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +83,39 @@ class TeamConfigsTest {
                     }
                 });
         return configs;
+    }
+
+    @Test
+    void anUploadCannotEmptyAReceiverThatConsistsOfSteps() {
+        TeamConfigs configs = start(10);
+        TeamConfigs.Server plain = server(SMTP, 10);
+        var step = new Step(new Step.ToReceiver("ana"), Duration.ZERO, Optional.empty());
+        Reach reach =
+                Reach.offline(
+                        Map.of("pager", List.of(), "ana", List.of("email")),
+                        OutboxTerms.DEFAULT,
+                        new OnCallConfig(
+                                Optional.empty(),
+                                Map.of("pager", List.of(step)),
+                                Map.of(),
+                                Map.of()));
+        var _ =
+                configs.use(
+                        new TeamConfigs.Server(
+                                plain.routing(),
+                                List.of(),
+                                plain.scopes(),
+                                plain.storages(),
+                                reach));
+        var upload =
+                TeamDocument.of(
+                        "a",
+                        Kind.ALERTMANAGER,
+                        "a/",
+                        Optional.of(Scope.of("team", "a")),
+                        "{route: {receiver: pager}, receivers: [{name: pager}]}");
+        assertThat(configs.check(configs.compile(upload)).orElseThrow())
+                .contains("that notify now: pager");
     }
 
     /// A group with one rule for each expression. The first letter of its id is its team.

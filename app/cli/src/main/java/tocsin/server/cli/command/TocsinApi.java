@@ -2,6 +2,7 @@ package tocsin.server.cli.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 
 import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
@@ -21,6 +22,14 @@ public final class TocsinApi {
 
     public JsonNode get(String path) {
         return json(http.get(BASE + path));
+    }
+
+    /// Reads a route that Alertmanager and older releases lack; a missing node from them.
+    public JsonNode optional(String path) {
+        Response response = http.get(BASE + path);
+        return response.status() == 404 || response.status() == 405
+                ? MissingNode.getInstance()
+                : json(response);
     }
 
     public JsonNode post(String path) {

@@ -89,7 +89,11 @@ public final class ReceiverCommands {
                             .postSlow(
                                     "/receivers/test?name=" + QueryString.encode(name),
                                     Duration.ofMinutes(3));
-            if (tested.isEmpty()) {
+            JsonNode steps =
+                    globals.own()
+                            .optional("/receivers/steps?name=" + QueryString.encode(name))
+                            .at("/0/steps");
+            if (tested.isEmpty() && steps.isEmpty()) {
                 globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
             }
             boolean allSucceeded = true;
@@ -106,7 +110,30 @@ public final class ReceiverCommands {
                                 each.path("seconds").asDouble(),
                                 each.path("detail").asText());
             }
+            if (!steps.isEmpty()) {
+                print(steps);
+            }
             return allSucceeded ? 0 : 1;
+        }
+
+        /// A test must not wake whoever is on call, so steps are only listed.
+        private void print(JsonNode steps) {
+            globals.streams()
+                    .out()
+                    .print(
+                            name
+                                    + " would escalate as follows now. Test these receivers by name"
+                                    + " to send to them.\n");
+            var table = new Table("After", "Every", "Receiver", "Reason");
+            for (JsonNode each : steps) {
+                table.line(
+                        each.path("after").asText(),
+                        each.path("every").asText(),
+                        each.path("receiver").asText()
+                                + (each.path("integrations").isEmpty() ? " (no integration)" : ""),
+                        each.path("reason").asText());
+            }
+            table.print(globals.streams().out());
         }
     }
 }

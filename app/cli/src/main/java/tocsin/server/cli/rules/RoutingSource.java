@@ -1,10 +1,14 @@
 package tocsin.server.cli.rules;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.labels.Labels;
-import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
 import tocsin.server.cli.command.ConfigFiles;
@@ -15,13 +19,16 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /// Finds the routing that the alerts of checked rules would take.
 final class RoutingSource {
     private static final Path SERVED = Path.of("the server's configuration");
+
+    private static final String STEPS = "/receivers/steps";
 
     private RoutingSource() {}
 
@@ -54,12 +61,35 @@ final class RoutingSource {
                 .map(config ->
                         new AlertRouting(
                                 config.route(),
-                                config.receivers().stream()
-                                        .filter(each -> each.integrations().isEmpty())
-                                        .map(Receiver::name)
-                                        .collect(Collectors.toSet()),
+                                discarding(config, file == null, globals, target),
                                 external,
                                 relabel));
+    }
+
+    /// Steps are not in `alertmanager.yml`, so only the server knows which receivers without
+    /// integrations page somebody.
+    private static Set<String> discarding(
+            PipelineConfig config, boolean isServed, Globals globals, PrometheusTarget target) {
+        var names =
+                new HashSet<>(
+                        ConfiguredReach.offline(
+                                        config.receivers(), config.outbox(), OnCallConfig.NONE)
+                                .discarding());
+        if (!names.isEmpty()) {
+            JsonNode served =
+                    globals.url != null && !globals.url.isEmpty()
+                            ? globals.own().optional(STEPS)
+                            : target.optional("/api/tocsin/v1" + STEPS);
+            for (JsonNode each : served) {
+                // A file that empties a receiver is judged by itself, unless that receiver has
+                // steps.
+                if (!each.path("discards").asBoolean()
+                        && (isServed || !each.path("steps").isEmpty())) {
+                    names.remove(each.path("receiver").asText());
+                }
+            }
+        }
+        return names;
     }
 
     private static Optional<AlertmanagerFile.Read> tree(

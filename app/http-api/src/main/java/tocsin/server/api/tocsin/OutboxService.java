@@ -1,10 +1,13 @@
 package tocsin.server.api.tocsin;
 
+import tocsin.alert.Alert;
 import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.Place;
@@ -13,7 +16,9 @@ import tocsin.template.TemplateData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The outbox and receivers, as the API and pages use them. Methods block.
 public interface OutboxService {
@@ -27,6 +32,20 @@ public interface OutboxService {
 
     /// The receivers of the configuration.
     List<Receiver> receivers();
+
+    /// Whom the receivers reach. It is not confined to a scope.
+    Reach reach();
+
+    /// The receivers that the caller's alerts can be routed to, including those that it shares.
+    default List<String> receiverNames() {
+        return receivers().stream().map(Receiver::name).toList();
+    }
+
+    /// The dead ends of the configuration.
+    List<DeadEnd> deadEnds();
+
+    /// By receiver, the alerts for which every step and fallback has failed.
+    Map<String, Set<Alert>> failedPages() throws InterruptedException;
 
     /// The health and queue of each integration.
     List<Destination> destinations() throws InterruptedException;

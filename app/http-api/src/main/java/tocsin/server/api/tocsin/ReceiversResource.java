@@ -1,8 +1,11 @@
 package tocsin.server.api.tocsin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -93,6 +96,27 @@ public final class ReceiversResource {
         if (at.isPresent()) {
             json.writeStringField(field, at.get().toString());
         }
+    }
+
+    /// Whom one receiver, or each, would notify of a new alert.
+    @GET
+    @Path("receivers/steps")
+    public Response steps(
+            @QueryParam("name") @Nullable String name,
+            @QueryParam("at") @DefaultValue("") String time) {
+        Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
+        List<String> names = outbox.receiverNames();
+        if (name != null && !names.contains(name)) {
+            throw OutboxJson.refused(404, "there is no receiver \"" + name + "\"");
+        }
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        for (String each : name == null ? names : List.of(name)) {
+            all.addObject()
+                    .put("receiver", each)
+                    .put("discards", outbox.reach().discards(each))
+                    .putPOJO("steps", ReceiverSteps.of(outbox, each, at));
+        }
+        return SchedulesResource.answer(all);
     }
 
     /// Tests a receiver whose name does not fit in a path. The Prometheus Operator uses slashes.

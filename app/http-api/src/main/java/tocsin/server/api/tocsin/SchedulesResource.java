@@ -67,7 +67,8 @@ public final class SchedulesResource {
                         all.addObject()
                                 .put("name", roster.schedule().name())
                                 .putPOJO("onCall", List.copyOf(roster.at(at).keySet()))
-                                .putPOJO("next", roster.next(at));
+                                .putPOJO("next", roster.next(at))
+                                .putPOJO("backup", roster.backup(at));
                 roster.until(at).ifPresent(until -> json.put("until", until.toString()));
             }
         }
@@ -190,7 +191,7 @@ public final class SchedulesResource {
                 user.isEmpty() ? posted.path("createdBy").asText("") : user);
     }
 
-    private static Optional<Instant> time(String field, String text) {
+    static Optional<Instant> time(String field, String text) {
         if (text.isEmpty()) {
             return Optional.empty();
         }
@@ -217,7 +218,7 @@ public final class SchedulesResource {
         return roster.schedule().isVisibleTo(RequestScope.current());
     }
 
-    private static Response answer(JsonNode json) {
+    static Response answer(JsonNode json) {
         return JsonAnswer.of(out -> JSON.writeValue(out, json));
     }
 }

@@ -1,5 +1,6 @@
 package tocsin.server.api.tocsin;
 
+import tocsin.alert.Alert;
 import tocsin.integration.WordingException;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -8,6 +9,8 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Health;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -27,8 +30,7 @@ import java.util.Set;
 public final class FakeOutboxService implements OutboxService {
     public static final String GROUP = "{}:{alertname=\"Down\"}";
 
-    /// In addition to the chat receiver's.
-    public final List<Destination> otherDestinations = new ArrayList<>();
+    public Reach reach = Reach.NONE;
 
     private final List<Letters.Entry> letters = new ArrayList<>();
     private final List<String> decided = new ArrayList<>();
@@ -86,9 +88,24 @@ public final class FakeOutboxService implements OutboxService {
     }
 
     @Override
+    public Reach reach() {
+        return reach;
+    }
+
+    @Override
+    public List<DeadEnd> deadEnds() {
+        return List.of();
+    }
+
+    @Override
+    public Map<String, Set<Alert>> failedPages() {
+        return Map.of();
+    }
+
+    @Override
     public List<Destination> destinations() {
         var failure = new Health.Failure(now, "serverError", "503: <busy>");
-        var all = new ArrayList<>(otherDestinations);
+        var all = new ArrayList<Destination>();
         all.add(
                 new Destination(
                         new Place("chat", "webhook", 0),

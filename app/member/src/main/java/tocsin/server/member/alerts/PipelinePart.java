@@ -11,6 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.quota.Limit;
@@ -147,6 +148,11 @@ public final class PipelinePart {
     /// The current configuration.
     public AlertmanagerFile.Read config() {
         return config;
+    }
+
+    /// Whom the receivers reach.
+    public Reach reach() {
+        return pipeline.unwrap(OnCallHost.class).reach();
     }
 
     /// The pipeline's loop.

@@ -76,7 +76,11 @@ public final class ActiveConfiguration {
 
     private static TeamConfigs.Server server(Configuration files) {
         return new TeamConfigs.Server(
-                files.routing(), files.rules(), files.own().scopes(), files.own().storages());
+                files.routing(),
+                files.rules(),
+                files.own().scopes(),
+                files.own().storages(),
+                files.reach());
     }
 
     /// Replaces the server's files, and returns them with the rules and routes of teams added.

@@ -2,13 +2,16 @@ package tocsin.server.ui.alerts;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.notify.Destination;
+import tocsin.oncall.internal.Reach;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -44,20 +47,25 @@ public record AlertFinder(
 
     /// Takes a receiver's name or, as Alertmanager does, a regular expression. Receivers that fall
     /// back or escalate to a match are included.
-    private Predicate<String> receiverFilter(String text) throws InterruptedException {
+    private Predicate<String> receiverFilter(String text) {
         if (text.isEmpty()) {
             return _ -> true;
         }
-        boolean isName = outbox.receivers().stream().anyMatch(each -> each.name().equals(text));
-        Matcher wanted = Matcher.of(isName ? MatchType.EQUAL : MatchType.MATCHES, "receiver", text);
-        var forwarding = new HashSet<String>();
-        for (Destination each : outbox.destinations()) {
-            if (each.terms().fallback().filter(to -> wanted.matches(to.receiver())).isPresent()
-                    || each.terms().escalations().stream()
-                            .anyMatch(to -> wanted.matches(to.receiver()))) {
-                forwarding.add(each.place().receiver());
-            }
-        }
-        return name -> wanted.matches(name) || forwarding.contains(name);
+        Reach reach = outbox.reach();
+        Matcher wanted =
+                Matcher.of(
+                        reach.names().contains(text) ? MatchType.EQUAL : MatchType.MATCHES,
+                        "receiver",
+                        text);
+        // An expression must not reveal the names of receivers that the user cannot list.
+        var targets = new HashSet<>(Set.of(text));
+        outbox.receiverNames().stream().filter(wanted::matches).forEach(targets::add);
+        var known = new HashMap<String, Boolean>();
+        return name ->
+                known.computeIfAbsent(
+                        name,
+                        _ ->
+                                wanted.matches(name)
+                                        || !Collections.disjoint(targets, reach.others(name)));
     }
 }

@@ -1,5 +1,6 @@
 package tocsin.server.ui.status;
 
+import tocsin.oncall.internal.DeadEnd;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.page.Banner;
@@ -21,12 +22,34 @@ public record HealthChecks(
         Supplier<ClusterOverview> cluster) {
     public List<Banner.Check> all() {
         return List.of(
+                new Banner.Confined(this::failedPages),
+                new Banner.Confined(this::deadEnds),
                 new Banner.Confined(this::failingReceivers),
                 new Banner.Confined(this::failingRules),
                 this::failedReload,
                 this::invalidRuleFiles,
                 this::inconsistentCluster,
                 this::lowMemory);
+    }
+
+    private Optional<Notice> failedPages() throws InterruptedException {
+        List<String> names = outbox.failedPages().keySet().stream().sorted().toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Notice.critical(
+                                "Paging has failed for "
+                                        + Phrases.list(names)
+                                        + ": no step or fallback reaches anybody",
+                                "receivers"));
+    }
+
+    private Optional<Notice> deadEnds() {
+        List<DeadEnd> all = outbox.deadEnds();
+        String others = all.size() > 1 ? " (and " + (all.size() - 1) + " more)" : "";
+        return all.stream()
+                .findFirst()
+                .map(first -> Notice.warning("Dead end: " + first.text() + others, "receivers"));
     }
 
     /// Outbox entries count too, because another member may be the one that fails to deliver.

@@ -21,9 +21,11 @@ import tocsin.outbox.Letters;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth;
+import tocsin.server.api.tocsin.ReceiverSteps;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -73,12 +75,33 @@ public final class ReceiverPage {
     record Model(
             String name,
             List<StatusPages.IntegrationRow> integrations,
+            List<StepRow> steps,
             List<OutboxRow> outbox,
             boolean hasOutbox,
             List<TestResult> results,
             boolean tested,
             boolean testable,
-            TemplatePreview preview) {}
+            TemplatePreview preview) {
+        boolean hasSteps() {
+            return !steps.isEmpty();
+        }
+
+        boolean hasIntegrations() {
+            return !integrations.isEmpty();
+        }
+    }
+
+    record StepRow(ReceiverSteps.Line step) {
+        String href() {
+            return Link.to("receiver").with("name", step.receiver()).toString();
+        }
+
+        String types() {
+            return step.integrations().isEmpty()
+                    ? "no integration"
+                    : String.join(", ", step.integrations());
+        }
+    }
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
@@ -171,6 +194,7 @@ public final class ReceiverPage {
                                 .filter(line -> line.place().receiver().equals(name))
                                 .map(line -> StatusPages.integrationRow(line, now))
                                 .toList(),
+                        ReceiverSteps.of(outbox, name, now).stream().map(StepRow::new).toList(),
                         rows,
                         !rows.isEmpty(),
                         results,

@@ -28,12 +28,13 @@ import tocsin.server.ui.page.Rendering.Page;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `/cluster`, `/receivers` and `/status`.
 @Path("/")
@@ -124,9 +125,14 @@ public final class StatusPages {
     }
 
     private Receivers receivers() throws InterruptedException {
-        Map<String, List<NotificationGroup>> groups =
-                snapshots.latest().groups().stream()
-                        .collect(Collectors.groupingBy(NotificationGroup::receiver));
+        var groups = new HashMap<String, List<NotificationGroup>>();
+        snapshots.latest().groups().stream()
+                .collect(Collectors.groupingBy(NotificationGroup::receiver))
+                .forEach((routed, own) ->
+                        Stream.concat(Stream.of(routed), outbox.reach().others(routed).stream())
+                                .forEach(name ->
+                                        groups.computeIfAbsent(name, _ -> new ArrayList<>())
+                                                .addAll(own)));
         Set<String> detailed =
                 outbox.receivers().stream().map(each -> each.name()).collect(Collectors.toSet());
         List<Receiver> receivers =

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Destination;
-import tocsin.outbox.Health;
-import tocsin.outbox.Place;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Reach;
+import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.FakeAlerting;
@@ -109,8 +109,11 @@ class FormsTest {
                         Terms.Digest.NEVER,
                         Optional.empty(),
                         List.of(new Terms.Escalation("lead", Duration.ofMinutes(15))));
-        site.outbox.otherDestinations.add(
-                new Destination(new Place("team-x", "webhook", 0), terms, Health.UNKNOWN, 0, NOW));
+        site.outbox.reach =
+                Reach.offline(
+                        Map.of("team-x", List.of(), "lead", List.of("email")),
+                        new OutboxTerms(Terms.DEFAULT, Map.of("team-x", terms)),
+                        OnCallConfig.NONE);
         assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
     }
 }

@@ -1,4 +1,4 @@
-package tocsin.config;
+package tocsin.config.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /// The schema of the printed configuration, loaded from `shapes.txt`.
-final class Shapes {
+public final class Shapes {
     private static final Map<String, List<Field>> ALL = read();
 
     /// A field of a block.
@@ -22,23 +22,23 @@ final class Shapes {
     /// @param kind its type; braces mean a block, and brackets a list of blocks
     /// @param always whether it is printed even if empty
     /// @param defaultValue the source of its default
-    record Field(String name, String kind, boolean always, Default defaultValue) {
-        boolean isBlock() {
+    public record Field(String name, String kind, boolean always, Default defaultValue) {
+        public boolean isBlock() {
             return kind.startsWith("{");
         }
 
-        boolean isBlocks() {
+        public boolean isBlocks() {
             return kind.startsWith("[");
         }
 
         /// The name of the block.
-        String shape() {
+        public String shape() {
             return kind.substring(1, kind.length() - 1);
         }
     }
 
     /// The source of a field's default.
-    sealed interface Default {
+    public sealed interface Default {
         /// There is no default.
         record None() implements Default {}
 
@@ -58,12 +58,12 @@ final class Shapes {
     private Shapes() {}
 
     /// The fields of a block, in order.
-    static List<Field> of(String shape) {
+    public static List<Field> of(String shape) {
         return Objects.requireNonNull(ALL.get(shape), shape);
     }
 
     /// Whether any block has a number, duration or boolean of this name.
-    static boolean isNumberOrFlag(String name) {
+    public static boolean isNumberOrFlag(String name) {
         return ALL.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(field ->
