@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Random receivers, delivery policies and routing trees. A reload changes only the tree.
 final class RandomRouting {
@@ -33,6 +34,10 @@ final class RandomRouting {
     private static final List<String> RECEIVERS = List.of("pager", "chat", "mail");
     private static final String DAY = "day";
     private static final String NEVER = "never";
+
+    /// Outages raise this alert. The invariants are about the alerts that the scenario posts.
+    private static final RouteSpec BUILT_IN =
+            RouteSpec.to("null", Matcher.equal("alertname", "TocsinPagingFailed"));
 
     private final SplittableRandom random;
     private final List<Endpoint> endpoints = new ArrayList<>();
@@ -94,7 +99,7 @@ final class RandomRouting {
     }
 
     PipelineConfig config(Function<Endpoint, Notifier> notifiers) {
-        var receivers = new ArrayList<Receiver>();
+        var receivers = new ArrayList<>(List.of(new Receiver("null", List.of())));
         for (String name : RECEIVERS) {
             List<Integration> integrations =
                     endpoints.stream()
@@ -153,7 +158,7 @@ final class RandomRouting {
                         List.of(),
                         List.of(),
                         Map.of(),
-                        randomChildren(2)));
+                        Stream.concat(Stream.of(BUILT_IN), randomChildren(2).stream()).toList()));
     }
 
     private List<RouteSpec> randomChildren(int depth) {
