@@ -101,6 +101,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tocsin_source_problems{job="tocsin", instance="failing", kind="excluded"}', values: 0x60}
+      - {series: 'tocsin_source_problems{job="tocsin", instance="failing", kind="unlabelled"}', values: 0x9 1x50}
+    alert_rule_test:
+      - {alertname: TocsinSeriesWithoutSource, eval_time: 24m, exp_alerts: []}
+      - alertname: TocsinSeriesWithoutSource
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {job: tocsin, kind: unlabelled, severity: warning}
+            exp_annotations: {summary: "Rules may miss some series, whose source is unlabelled.", runbook: "docs/guides/monitoring.md#tocsinserieswithoutsource"}
+
+  - interval: 1m
+    input_series:
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="healthy", config="rules"}', values: 0x60}
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="failing", config="rules"}', values: 0x9 1x50}
     alert_rule_test:

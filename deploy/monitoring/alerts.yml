@@ -57,6 +57,14 @@ groups:
           summary: "{{ $labels.instance }} does not evaluate rules for some sources."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsintoomanysources'
 
+      - alert: TocsinSeriesWithoutSource
+        expr: max without (instance, pod) (tocsin_source_problems{job="tocsin"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rules may miss some series, whose source is {{ $labels.kind }}."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinserieswithoutsource'
+
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
         for: 20m

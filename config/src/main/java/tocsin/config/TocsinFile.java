@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.alertmanagers.Alerting;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
@@ -234,6 +235,7 @@ public final class TocsinFile {
 
     private static Evaluation evaluation(Fields fields, Path folder) {
         var _ = PerSource.read(fields, folder);
+        var _ = SourceTimeout.read(fields);
         Evaluation defaults = Read.DEFAULTS.evaluation();
         Duration interval = fields.duration("interval").orElse(defaults.interval());
         if (!interval.isPositive()) {

@@ -1,6 +1,8 @@
 package tocsin.config.internal;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Fields;
@@ -9,6 +11,7 @@ import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,12 +22,16 @@ import java.util.Optional;
 /// @param file a pattern, in which `*` matches any text and `?` one character
 /// @param folder the base of a relative pattern
 /// @param expected the sources that are evaluated even without samples
+/// @param only its only sources; empty for any
+/// @param matchers what its sources must match
 /// @param line its line in `tocsin.yml`
 public record PerSource(
         String file,
         Path folder,
         List<String> labels,
         List<Labels> expected,
+        List<Labels> only,
+        List<Matcher> matchers,
         int maxSources,
         int line) {
     private static final long DEFAULT_MAX = 200;
@@ -61,17 +68,12 @@ public record PerSource(
         } catch (IllegalArgumentException e) {
             fields.problem("labels", String.valueOf(e.getMessage()));
         }
-        var expected = new LinkedHashSet<Labels>();
-        for (YamlNode item : fields.items("expect")) {
-            Fields source = Fields.of(item, fields.problems());
-            var values = new HashMap<String, String>();
-            labels.forEach(label -> values.put(label, source.text(label, "")));
-            if (values.containsValue("")) {
-                fields.problem("expect", "each source needs a value for each of " + labels);
-            }
-            source.done("expect");
-            expected.add(Labels.of(values));
+        List<Labels> expected = sources(fields, "expect", labels);
+        List<Labels> only = sources(fields, "only", labels);
+        if (fields.has("only") && only.isEmpty()) {
+            fields.problem("only", "expected at least one source; remove the key to allow all");
         }
+        List<Matcher> matchers = matchers(fields, labels);
         long max = fields.integer("max_sources").orElse(DEFAULT_MAX);
         if (max < Math.max(1, expected.size()) || max > MAX) {
             fields.problem(
@@ -79,13 +81,66 @@ public record PerSource(
                     "expected a number from " + Math.max(1, expected.size()) + " to " + MAX);
         }
         fields.done("per_source");
-        return new PerSource(
-                file,
-                folder,
-                labels,
-                List.copyOf(expected),
-                Math.clamp(max, 1, MAX),
-                fields.node().line());
+        var entry =
+                new PerSource(
+                        file,
+                        folder,
+                        labels,
+                        expected,
+                        only,
+                        matchers,
+                        Math.clamp(max, 1, MAX),
+                        fields.node().line());
+        expected.stream()
+                .filter(source -> !entry.allows(source))
+                .forEach(source ->
+                        fields.problem(
+                                "expect",
+                                source
+                                        + " is excluded by only or matchers; to retire it, remove"
+                                        + " it from expect too"));
+        return entry;
+    }
+
+    private static List<Labels> sources(Fields fields, String key, List<String> labels) {
+        var sources = new LinkedHashSet<Labels>();
+        for (YamlNode item : fields.items(key)) {
+            Fields source = Fields.of(item, fields.problems());
+            var values = new HashMap<String, String>();
+            labels.forEach(label -> values.put(label, source.text(label, "")));
+            if (values.containsValue("")) {
+                fields.problem(key, "each source needs a value for each of " + labels);
+            }
+            source.done(key);
+            sources.add(Labels.of(values));
+        }
+        return List.copyOf(sources);
+    }
+
+    private static List<Matcher> matchers(Fields fields, List<String> labels) {
+        var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "config");
+        var matchers = new ArrayList<Matcher>();
+        for (String text : fields.texts("matchers")) {
+            try {
+                matchers.addAll(parser.list(text));
+            } catch (IllegalArgumentException e) {
+                fields.problem("matchers", String.valueOf(e.getMessage()));
+            }
+        }
+        matchers.stream()
+                .filter(each -> !labels.contains(each.name()))
+                .forEach(each ->
+                        fields.problem(
+                                "matchers", each + " must test one of the labels " + labels));
+        return List.copyOf(matchers);
+    }
+
+    /// Whether its files may run for a source.
+    public boolean allows(Labels source) {
+        return source.size() == labels.size()
+                && labels.stream().allMatch(source::has)
+                && (only.isEmpty() || only.contains(source))
+                && Matcher.all(matchers, source);
     }
 
     /// Whether an entry could select a group. None selects those of teams and of the API.

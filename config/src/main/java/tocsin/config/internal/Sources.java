@@ -4,12 +4,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
-import tocsin.labels.Matcher;
-import tocsin.labels.Scope;
+import tocsin.promql.internal.ExporterLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
-import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.group.SourceGroups;
@@ -20,26 +17,67 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Finds the sources of `evaluation.per_source`, and copies groups for them.
 ///
 /// A source is known while the store has a sample of it from the last day that no rule wrote. So
 /// nothing has to be stored, and members that have the same samples agree. Not thread-safe.
 public final class Sources {
+    /// For how long a source is known after its last sample.
+    public static final Duration MEMORY = Duration.ofDays(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
-    private static final long SILENCE = Duration.ofDays(1).toMillis();
+
+    /// Tocsin writes these. Those about sources have a label `source`, which may be a user's too.
+    private static final Set<String> OWN_METRICS =
+            Set.of(
+                    "ALERTS",
+                    "ALERTS_FOR_STATE",
+                    "tocsin_source_last_sample_timestamp_seconds",
+                    "tocsin_source_delay_seconds",
+                    "tocsin_source_series",
+                    "tocsin_source_rule_files",
+                    "tocsin_source_silent");
 
     private final SeriesSource store;
+    private Map<Set<String>, SourceSearch.Result> searched = Map.of();
+    private Optional<String> teamLabel = Optional.empty();
+    private boolean recheck;
 
-    /// The time of a sample of each source. It is looked up again when it is a day old.
-    private Map<List<Object>, Map<Labels, Long>> seen = Map.of();
+    /// The sources of each entry, by its pattern of files.
+    private Map<String, Set<Labels>> running = Map.of();
 
-    private volatile List<Labels> overLimit = List.of();
+    /// The last result's copies of each group. Reusing them makes an unchanged result cheap.
+    private IdentityHashMap<RuleGroupSpec, Map<Labels, RuleGroupSpec>> copies =
+            new IdentityHashMap<>();
+
+    private volatile Found found =
+            new Found(Map.of(), Map.of(), List.of(), Map.of(), Set.of(), List.of(), OWN_METRICS);
+
+    /// The result of a search.
+    ///
+    /// @param files by source, the rule files that run for it
+    /// @param excluded the senders that no entry allows, each with one of its series
+    /// @param overLimit the sources that `max_sources` left out, in order
+    /// @param copiedGroups the keys of the groups that an entry selects
+    /// @param written the metrics that Tocsin writes
+    public record Found(
+            Map<Labels, Set<String>> files,
+            Map<Labels, Labels> excluded,
+            List<Labels> overLimit,
+            Map<Labels, ExporterLabels> exporters,
+            Set<String> copiedGroups,
+            List<SourceProblem> problems,
+            Set<String> written) {}
 
     /// Knows no source until the first call.
     public Sources(SeriesSource store) {
@@ -49,135 +87,145 @@ public final class Sources {
     /// One that knows the same sources, and goes on separately.
     public Sources copy() {
         var copy = new Sources(store);
-        copy.seen = seen;
-        copy.overLimit = overLimit;
+        copy.searched = searched;
+        copy.teamLabel = teamLabel;
+        copy.found = found;
+        copy.running = running;
+        copy.copies = copies;
         return copy;
     }
 
-    /// The sources that `max_sources` left out in the last call, in order. Any thread may ask.
-    public List<Labels> overLimit() {
-        return overLimit;
+    /// What the last call found. Any thread may ask.
+    public Found found() {
+        return found;
+    }
+
+    /// Makes the next call forget the sources whose series were deleted.
+    ///
+    /// @param ofTeams the label that tells teams apart, if there are any
+    public void reloaded(Optional<String> ofTeams) {
+        recheck = true;
+        teamLabel = ofTeams;
     }
 
     /// Replaces each group that an entry selects with its copies. Blocks.
     public List<RuleGroupSpec> expand(
             List<RuleGroupSpec> groups, List<PerSource> entries, Instant now) {
-        if (entries.isEmpty()) {
-            seen = Map.of();
-            overLimit = List.of();
-            return groups;
-        }
-        var written = new HashSet<>(Set.of("ALERTS", "ALERTS_FOR_STATE"));
+        var written = new HashSet<>(OWN_METRICS);
         groups.stream()
                 .flatMap(group -> group.rules().stream())
                 .filter(RuleSpec.Recording.class::isInstance)
                 .forEach(rule -> written.add(rule.name()));
-        var next = new HashMap<List<Object>, Map<Labels, Long>>();
-        var expanded = new ArrayList<RuleGroupSpec>();
+        search(entries, written, now);
+
         var leftOut = new TreeSet<Labels>();
+        var chosen = new HashMap<String, Set<Labels>>();
+        var files = new TreeMap<Labels, Set<String>>();
+        entries.forEach(entry -> chosen.computeIfAbsent(entry.file(), _ -> choose(entry, leftOut)));
+        running = chosen;
+        chosen.values()
+                .forEach(sources -> sources.forEach(source -> files.put(source, new TreeSet<>())));
+        var expanded = new ArrayList<RuleGroupSpec>();
+        var copied = new HashSet<String>();
+        var nextCopies = new IdentityHashMap<RuleGroupSpec, Map<Labels, RuleGroupSpec>>();
         for (RuleGroupSpec group : groups) {
-            PerSource entry = PerSource.of(entries, group).orElse(null);
-            if (entry == null) {
+            Set<Labels> sources =
+                    PerSource.of(entries, group)
+                            .map(entry -> chosen.get(entry.file()))
+                            .orElse(null);
+            if (sources == null) {
                 expanded.add(group);
                 continue;
             }
-            next.computeIfAbsent(
-                            List.of(entry.labels(), entry.expected(), entry.maxSources()),
-                            key ->
-                                    update(
-                                            entry,
-                                            seen.getOrDefault(key, Map.of()),
-                                            written,
-                                            now.toEpochMilli(),
-                                            leftOut))
-                    .keySet()
-                    .forEach(source -> expanded.add(SourceGroups.copy(group, source)));
+            copied.add(group.key());
+            var ofGroup = new HashMap<>(copies.getOrDefault(group, Map.of()));
+            ofGroup.keySet().retainAll(sources);
+            nextCopies.put(group, ofGroup);
+            for (Labels source : sources) {
+                expanded.add(
+                        ofGroup.computeIfAbsent(source, _ -> SourceGroups.copy(group, source)));
+                Objects.requireNonNull(files.get(source)).add(group.file());
+            }
         }
-        seen = next;
-        if (!leftOut.isEmpty() && leftOut.size() != overLimit.size()) {
+        copies = nextCopies;
+        if (!leftOut.isEmpty() && leftOut.size() != found.overLimit().size()) {
             LOG.atWarn()
                     .addKeyValue("sources", leftOut.size())
                     .addKeyValue("example", leftOut.first())
                     .log("Rules are not evaluated for some sources; raise max_sources");
         }
-        overLimit = List.copyOf(leftOut);
+        var exporters = new HashMap<Labels, ExporterLabels>();
+        searched.values().forEach(result -> exporters.putAll(result.exporters()));
+        found =
+                new Found(
+                        files,
+                        excluded(entries),
+                        List.copyOf(leftOut),
+                        exporters,
+                        copied,
+                        searched.values().stream()
+                                .flatMap(result -> result.problems().stream())
+                                .toList(),
+                        written);
         return expanded;
     }
 
-    private Map<Labels, Long> update(
-            PerSource entry,
-            Map<Labels, Long> before,
-            Set<String> written,
-            long now,
-            Set<Labels> leftOut) {
-        var known = new TreeMap<>(before);
-        known.values().removeIf(time -> time <= now - SILENCE);
-        entry.expected().forEach(source -> known.put(source, now));
-        Map<Labels, Found> found;
-        try {
-            found = find(entry.labels(), known.keySet(), written, now);
-        } catch (SourceException e) {
-            LOG.atWarn()
-                    .addKeyValue("err", e.getMessage())
-                    .log("Looking for sources failed; the known ones stay");
-            before.forEach(known::putIfAbsent);
-            leftOut.addAll(overLimit);
-            return known;
-        }
-        // At the limit, running sources keep their place, and stray values have the fewest series.
-        found.values().stream()
-                .sorted(
-                        Comparator.comparing((Found each) -> !before.containsKey(each.source()))
-                                .thenComparingInt(each -> -each.series())
-                                .thenComparing(Found::source))
-                .limit(entry.maxSources() - known.size())
-                .forEach(each -> known.put(each.source(), each.newest()));
-        found.keySet().stream().filter(source -> !known.containsKey(source)).forEach(leftOut::add);
-        return known;
-    }
-
-    private record Found(Labels source, int series, long newest) {
-        Found with(Found other) {
-            return new Found(source, series + other.series, Math.max(newest, other.newest));
-        }
-    }
-
-    private Map<Labels, Found> find(
-            List<String> labels, Set<Labels> known, Set<String> written, long now)
-            throws SourceException {
-        var matchers = new ArrayList<Matcher>();
-        labels.forEach(label -> matchers.add(Matcher.promql(MatchType.NOT_EQUAL, label, "")));
-        if (labels.size() == 1) {
-            Set<String> values = store.values(labels.getFirst(), now - SILENCE, now).orElse(null);
-            if (values != null) {
-                List<String> unknown =
-                        values.stream()
-                                .filter(value ->
-                                        !value.isEmpty()
-                                                && !known.contains(
-                                                        Labels.of(labels.getFirst(), value)))
-                                .toList();
-                if (unknown.isEmpty()) {
-                    return Map.of();
-                }
-                matchers.set(0, new Scope(labels.getFirst(), unknown).matcher());
-            }
-        }
-        var found = new HashMap<Labels, Found>();
-        var last = new SampleBuffer();
-        try (SeriesSource.Selector selector = store.prepare(matchers)) {
-            for (SeriesSource.Series series : selector.select(now - SILENCE, now).series()) {
-                Labels source = series.labels().retain(labels);
-                if (!known.contains(source)
-                        && !written.contains(series.labels().get(Labels.METRIC_NAME))) {
-                    last.clear();
-                    series.last(now - SILENCE, now, last);
-                    if (last.size() > 0) {
-                        found.merge(source, new Found(source, 1, last.timestamp(0)), Found::with);
+    private void search(List<PerSource> entries, Set<String> written, Instant now) {
+        var next = new HashMap<Set<String>, SourceSearch.Result>();
+        entries.stream()
+                .collect(Collectors.groupingBy(entry -> Set.copyOf(entry.labels())))
+                .forEach((labels, same) -> {
+                    SourceSearch.Result result =
+                            searched.getOrDefault(labels, SourceSearch.Result.NONE);
+                    try {
+                        result =
+                                new SourceSearch(store, same, written, result, now.toEpochMilli())
+                                        .run(
+                                                recheck,
+                                                teamLabel.filter(labels::contains).isPresent());
+                    } catch (SourceException e) {
+                        LOG.atWarn()
+                                .addKeyValue("err", e.getMessage())
+                                .log("Looking for sources failed; the known ones stay");
                     }
-                }
-            }
+                    next.put(labels, result);
+                });
+        searched = next;
+        recheck = false;
+    }
+
+    private Set<Labels> choose(PerSource entry, Set<Labels> leftOut) {
+        var chosen = new TreeSet<>(entry.expected());
+        // At the limit, running sources keep their place, and stray values have the fewest series.
+        searched
+                .getOrDefault(Set.copyOf(entry.labels()), SourceSearch.Result.NONE)
+                .senders()
+                .entrySet()
+                .stream()
+                .filter(each ->
+                        entry.allows(each.getKey()) && !entry.expected().contains(each.getKey()))
+                .sorted(
+                        Comparator.comparing((Map.Entry<Labels, SourceSearch.Sender> each) ->
+                                        !running.getOrDefault(entry.file(), Set.of())
+                                                .contains(each.getKey()))
+                                .thenComparingInt(each -> -each.getValue().series()))
+                .forEachOrdered(each ->
+                        (chosen.size() < entry.maxSources() ? chosen : leftOut).add(each.getKey()));
+        return chosen;
+    }
+
+    private Map<Labels, Labels> excluded(List<PerSource> entries) {
+        var excluded = new TreeMap<Labels, Labels>();
+        for (SourceSearch.Result result : searched.values()) {
+            result.senders()
+                    .forEach((source, sender) -> {
+                        if (entries.stream()
+                                .noneMatch(entry ->
+                                        entry.allows(sender.example().retain(entry.labels())))) {
+                            excluded.put(source, sender.example());
+                        }
+                    });
         }
-        return found;
+        return excluded;
     }
 }

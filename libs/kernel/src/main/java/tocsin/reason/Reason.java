@@ -170,7 +170,9 @@ public enum Reason {
     /// No resolved notification was sent, or none yet.
     RESOLUTION_NOT_SENT("not sent as resolved"),
     /// Nothing is on record.
-    UNKNOWN("without a known reason");
+    UNKNOWN("without a known reason"),
+    /// The sender of a rule's samples has stopped.
+    SOURCE_SILENT("with a silent source");
 
     private final String summary;
 

@@ -54,15 +54,15 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
+        Engine confined = SourceGroups.engineOf(group, engine);
         return group.scope()
                 .<Expressions>map(scope ->
                         new ScopedExpressions(
                                 this,
                                 scope,
                                 new EmbeddedStoreExpressions(
-                                        SourceGroups.engineOf(group, engine),
-                                        plain.confinedTo(group),
-                                        tolerance)))
+                                        confined, plain.confinedTo(group), tolerance),
+                                confined))
                 .orElse(this);
     }
 

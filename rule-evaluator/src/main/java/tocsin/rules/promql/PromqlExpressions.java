@@ -9,6 +9,7 @@ import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.promql.eval.Sharing;
+import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -52,7 +53,12 @@ public final class PromqlExpressions implements Expressions {
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
         return group.scope()
-                .<Expressions>map(scope -> new ScopedExpressions(this, scope, confinedTo(group)))
+                .<Expressions>map(scope ->
+                        new ScopedExpressions(
+                                this,
+                                scope,
+                                confinedTo(group),
+                                SourceGroups.engineOf(group, engine)))
                 .orElse(this);
     }
 
@@ -83,7 +89,10 @@ public final class PromqlExpressions implements Expressions {
             throws EvaluationException {
         var found = new ArrayList<SampleSink.Sample>();
         var last = new SampleBuffer();
-        try (SeriesSource.Selector selector = results.source().prepare(matchers)) {
+        // The results of a source's rules have its labels, or an exporter's own.
+        Labels source = results.source() instanceof SourceSeries of ? of.source() : Labels.EMPTY;
+        List<Matcher> others = matchers.stream().filter(each -> !source.has(each.name())).toList();
+        try (SeriesSource.Selector selector = results.source().prepare(others)) {
             for (SeriesSource.Series series :
                     selector.select(fromExclusive, toInclusive).series()) {
                 last.clear();
@@ -91,7 +100,7 @@ public final class PromqlExpressions implements Expressions {
                 if (last.size() > 0) {
                     found.add(
                             new SampleSink.Sample(
-                                    series.labels(),
+                                    source.isEmpty() ? series.labels() : series.storedLabels(),
                                     last.timestamp(0),
                                     last.value(0),
                                     last.histogram(0)));

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
@@ -60,7 +61,9 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
                         : history;
         var engine =
                 new Engine(
-                        new Overlay(stored, written, names),
+                        new AttributedSeries(
+                                new Overlay(stored, written, names),
+                                AttributedSeries.lookupOf(history)),
                         parts.options(),
                         limits,
                         new EngineMetrics(new PrometheusRegistry()));

@@ -14,6 +14,7 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.rules.replay.internal.OpaqueSource;
@@ -67,14 +68,15 @@ public final class WindowedExpressions implements Expressions {
 
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
+        Engine confined = SourceGroups.engineOf(group, engine);
         return group.scope()
-                .<Expressions>map(_ ->
-                        new WindowedExpressions(
-                                SourceGroups.engineOf(group, engine),
-                                history,
-                                written,
-                                endMillis,
-                                windows))
+                .<Expressions>map(scope ->
+                        new ScopedExpressions(
+                                this,
+                                scope,
+                                new WindowedExpressions(
+                                        confined, history, written, endMillis, windows),
+                                confined))
                 .orElse(this);
     }
 

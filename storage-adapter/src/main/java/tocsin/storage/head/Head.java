@@ -18,6 +18,7 @@ import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.Window.Sealed;
+import tocsin.storage.match.ValueTest;
 import tocsin.storage.wal.LogSink;
 import tocsin.storage.wal.WalRecords;
 
@@ -295,6 +296,11 @@ public final class Head {
     /// The number of series with a label value.
     public int seriesCount(String label, String value) {
         return index.count(label, value);
+    }
+
+    /// The number of series that match.
+    public int seriesCount(List<Matcher> matchers) {
+        return index.count(ValueTest.of(matchers));
     }
 
     private void created(MemSeries series) {

@@ -368,6 +368,16 @@ final class LabelIndex {
         }
     }
 
+    /// The number of series that pass all tests.
+    int count(List<ValueTest> tests) {
+        lock.readLock().lock();
+        try {
+            return Search.matching(new Searchable(), tests, Patience.ENDLESS).getCardinality();
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     /// The number of series with a label value.
     int count(String name, String value) {
         lock.readLock().lock();

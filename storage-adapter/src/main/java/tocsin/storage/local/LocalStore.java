@@ -170,6 +170,11 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return head.seriesCount(label, value);
     }
 
+    /// The number of series in the head that match.
+    public int headSeries(List<Matcher> matchers) {
+        return head.seriesCount(matchers);
+    }
+
     @Override
     public Optional<Set<String>> names(long fromExclusive, long toInclusive) {
         Set<String> names = new HashSet<>();

@@ -4,6 +4,7 @@ import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -120,6 +121,7 @@ final class SimSetup {
                 "",
                 List.of(),
                 PerSource.read(Path.of("tocsin.yml"), own),
+                SourceTimeout.read(Path.of("tocsin.yml"), own),
                 tocsin.onCall());
     }
 

@@ -166,7 +166,7 @@ final class SourcesOnMembersTest {
         sent.clear();
         cluster.startAll();
         pass(5);
-        assertThat(fired()).containsExactly("Silent us");
+        assertThat(fired()).containsExactlyInAnyOrder("Silent us", "TocsinSourceSilent us");
         assertThat(resolved).doesNotContain("Silent us");
     }
 

@@ -16,6 +16,7 @@ import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
+import tocsin.server.cli.cluster.SourcesCommand;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.CommandProvider;
@@ -116,6 +117,7 @@ public final class Cli {
                             g -> group(new ShadowReportCommand(g), new ShadowRulesCommand(g))),
                     entry("silence", Cli::silence),
                     entry("silence-policy", PolicyShow::new),
+                    entry("sources", SourcesCommand::new),
                     entry("template", g -> group(new TemplateRenderCommand(g))),
                     entry("test", g -> group(new TestRules(g))),
                     entry("tsdb", Cli::tsdb));

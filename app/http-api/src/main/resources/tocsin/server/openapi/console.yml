@@ -353,6 +353,8 @@ paths:
         - {name: since, in: query, description: How far back to count findings that have ended; defaults to 1d, schema: {type: string}}
         - {name: group, in: query, description: Report only the rule group with this name, schema: {type: string}}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /sources:
+    get: {summary: The senders of samples, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /teams:
     get: {summary: "Teams, their usage and rejected configuration", responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /status:

@@ -60,6 +60,12 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/sources:
+    get:
+      summary: List the senders of samples
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Sources"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/heartbeats:
     get:
       summary: List heartbeats
@@ -744,6 +750,32 @@ components:
               exampleAlert: {type: string}
               delaySeconds: {type: number}
               reason: {type: string}
+    Sources:
+      type: object
+      required: [sources, problems]
+      properties:
+        sources:
+          type: array
+          items:
+            type: object
+            required: [name, labels, state, series, ruleFiles]
+            properties:
+              name: {type: string}
+              labels: {type: object, additionalProperties: {type: string}}
+              state: {type: string, enum: [sending, waiting, silent, unwatched, excluded]}
+              lastSampleAt: {type: string, format: date-time}
+              delaySeconds: {type: number}
+              series: {type: integer}
+              ruleFiles: {type: array, items: {type: string}}
+        problems:
+          type: array
+          items:
+            type: object
+            required: [kind, example, detail]
+            properties:
+              kind: {type: string, enum: [unlabelled, excluded, ambiguous]}
+              example: {type: object, additionalProperties: {type: string}}
+              detail: {type: string}
     ShadowRulesReport:
       type: object
       required: [enabled, verdict, warnings, notes, counts, groups]
@@ -751,6 +783,9 @@ components:
         enabled: {type: boolean}
         verdict: {type: string, enum: [matches, undecided, differs]}
         comparedAt: {type: string, format: date-time}
+        causes:
+          type: array
+          items: {type: object, properties: {reason: {type: string}, rules: {type: integer}, findings: {type: integer}, rule: {type: string}, detail: {type: string}}}
         warnings: {type: array, items: {type: string}}
         notes: {type: array, items: {type: string}}
         counts: {type: object, additionalProperties: {type: integer}}

@@ -1,11 +1,7 @@
 package tocsin.server.member;
 
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.internal.Sources;
-import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.explain.RuleChangeRecorder;
@@ -28,6 +24,7 @@ import tocsin.server.member.rules.RulesPart;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.SampleIngestion;
 import tocsin.server.member.samples.StorePart;
+import tocsin.server.member.sources.SourcesPart;
 
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +65,7 @@ public final class Member {
 
     private Runnable rulesLoaded = () -> {};
     private volatile boolean running;
-    private final Sources sources;
+    private final SourcesPart sources;
     private List<RuleGroupSpec> evaluated = List.of();
     private boolean searching;
 
@@ -77,12 +74,7 @@ public final class Member {
         this.environment = environment;
         this.config = config;
         store = StorePart.open(settings.store(), environment);
-        sources = new Sources(store.store());
-        GaugeWithCallback.builder()
-                .name("tocsin_rule_sources_over_limit")
-                .help("Sources for which rules are not evaluated, because max_sources is reached.")
-                .callback(gauge -> gauge.call(sources.overLimit().size()))
-                .register(environment.registry());
+
         mesh = MeshPart.open(settings, environment);
         ingestion = new SampleIngestion(settings, config::own, store, mesh, environment);
         queries = new QueryPart(settings.query(), config::own, environment);
@@ -107,6 +99,11 @@ public final class Member {
                         new RulesPart.Joined(storages, mesh, alerts, ingestion),
                         config.own(),
                         settings.externalUrl(),
+                        environment);
+        sources =
+                new SourcesPart(
+                        new SourcesPart.Joined(store, mesh, ingestion, pipeline, rules, alerts),
+                        settings,
                         environment);
         memory = MemoryPart.start(store.store(), mesh.self(), alerts, environment);
         teams = TeamsPart.open(config, store.store(), pipeline, rules, environment.clock());
@@ -157,6 +154,7 @@ public final class Member {
         onCall.start();
         running = true;
         load(config.current());
+        sources.start();
     }
 
     /// Replaces the server's configuration. The caller has done everything that can fail.
@@ -189,7 +187,8 @@ public final class Member {
 
     private void load(Configuration configuration) {
         if (running) {
-            evaluated = expand(configuration);
+            sources.reloaded(config.scopes());
+            evaluated = sources.expand(configuration);
             rules.use(configuration, evaluated);
             changes.loaded(
                     configuration.rules(),
@@ -200,11 +199,6 @@ public final class Member {
                 environment.executor("sources", Work.CONFIGURATION).execute(this::followSources);
             }
         }
-    }
-
-    private List<RuleGroupSpec> expand(Configuration configuration) {
-        return sources.expand(
-                configuration.rules(), configuration.perSource(), environment.clock().instant());
     }
 
     private void followSources() {
@@ -226,7 +220,7 @@ public final class Member {
 
     private void updateSources() {
         try {
-            List<RuleGroupSpec> groups = expand(config.current());
+            List<RuleGroupSpec> groups = sources.expand(config.current());
             if (!groups.equals(evaluated)) {
                 rules.use(config.current(), groups);
                 evaluated = groups;
@@ -253,9 +247,8 @@ public final class Member {
         return running;
     }
 
-    /// The sources for which rules are not evaluated, because `max_sources` is reached.
-    public List<Labels> sourcesOverLimit() {
-        return sources.overLimit();
+    public SourcesPart sources() {
+        return sources;
     }
 
     public ActiveConfiguration config() {

@@ -4,6 +4,9 @@ import tocsin.config.internal.PerSource;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.promql.internal.AttributedSeries;
+import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.replay.internal.OpaqueSource;
@@ -14,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// The groups that a server would have run at each time of a replay. Those of
 /// `evaluation.per_source` come and go with their sources.
@@ -39,6 +44,8 @@ final class GroupTimeline {
     private final Map<RuleGroupSpec, RuleGroupSpec> all = new LinkedHashMap<>();
 
     private final TreeSet<Labels> overLimit = new TreeSet<>();
+    private final Map<Labels, ExporterLabels> exporters = new HashMap<>();
+    private Optional<String> ambiguity = Optional.empty();
     private final List<String> shortened = new ArrayList<>();
 
     /// The groups whose evaluations each cost a query.
@@ -138,7 +145,13 @@ final class GroupTimeline {
 
     private List<RuleGroupSpec> expand(Sources sources, Instant at) {
         List<RuleGroupSpec> groups = sources.expand(change.groups(), change.perSource(), at);
-        overLimit.addAll(sources.overLimit());
+        overLimit.addAll(sources.found().overLimit());
+        sources.found()
+                .exporters()
+                .forEach((source, found) -> exporters.merge(source, found, ExporterLabels::with));
+        sources.found().problems().stream()
+                .limit(1)
+                .forEach(each -> ambiguity = Optional.of(each.text()));
         return groups;
     }
 
@@ -146,6 +159,19 @@ final class GroupTimeline {
         groupsFrom.put(
                 from,
                 groups.stream().map(group -> all.computeIfAbsent(group, _ -> group)).toList());
+    }
+
+    /// Adds to the storage that has the sources which of its series exporters have labelled.
+    Function<RuleGroupSpec, SeriesSource> attributed(
+            Function<RuleGroupSpec, SeriesSource> samples) {
+        if (exporters.isEmpty()) {
+            return samples;
+        }
+        var attributed =
+                new AttributedSeries(
+                        samples.apply(selected().getFirst()),
+                        source -> exporters.getOrDefault(source, ExporterLabels.NONE));
+        return samples.andThen(storage -> storage.equals(attributed.all()) ? attributed : storage);
     }
 
     /// The groups that run at any time.
@@ -171,6 +197,7 @@ final class GroupTimeline {
 
     List<String> warnings() {
         var warnings = new ArrayList<>(shortened);
+        ambiguity.ifPresent(warnings::add);
         var copied = new TreeSet<String>();
         all.keySet().forEach(group -> copied.add(SourceGroups.writtenFile(group.file())));
         selected().stream()

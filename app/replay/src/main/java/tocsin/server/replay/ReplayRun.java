@@ -262,7 +262,7 @@ public final class ReplayRun {
                 new RuleReplay(
                         loop,
                         parts,
-                        input.samples(),
+                        timeline.attributed(input.samples()),
                         timeline.at(rulesStart),
                         input.to(),
                         alerts -> {

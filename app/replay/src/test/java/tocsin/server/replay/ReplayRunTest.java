@@ -312,6 +312,7 @@ class ReplayRunTest {
                           - {record: 'all:up', expr: sum(up)}
                           - {alert: Few, expr: 'all:up < 2'}
                           - {alert: Silent, expr: absent(up)}
+                          - {alert: Red, expr: red}
                         """,
                         SYNTAX,
                         new Problems());
@@ -353,5 +354,21 @@ class ReplayRunTest {
                 .anyMatch(text -> text.contains("max_sources"));
         assertThat(perSource("labels: [site]").warnings())
                 .anyMatch(text -> text.contains("r.yml were not evaluated"));
+    }
+
+    @Test
+    void aSourceReadsTheSeriesThatAnExporterHasLabelled() throws InterruptedException {
+        Labels up = Labels.of("__name__", "up", "cluster", "eu", "job", "j", "instance", "i");
+        for (int minute = -120; minute < 2 * 1_440; minute += 4) {
+            long at = DAY.plus(Duration.ofMinutes(minute)).toEpochMilli();
+            history.append(
+                    List.of(
+                            new Sample(up, at, 2),
+                            new Sample(up.with("__name__", "red").with("cluster", "logs"), at, 1)));
+        }
+
+        assertThat(perSource("labels: [cluster]").episodes())
+                .extracting(each -> each.name() + " " + each.labels().get("cluster"))
+                .containsExactly("Red logs");
     }
 }

@@ -5,6 +5,7 @@ import tocsin.loop.LoopThread;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.Member;
 import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.MemberModes;
 import tocsin.server.ui.page.Banner;
@@ -14,14 +15,13 @@ import tocsin.server.ui.page.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /// Connects the console to the mesh: the notebook store, and the cluster's health for the banner.
 public record ConsolePart(
         NotebookStore notebooks,
         MeshPart mesh,
         MemberModes modes,
-        Supplier<List<Labels>> sourcesOverLimit,
+        SourcesPart senders,
         BooleanSupplier teamsAreOpen,
         List<LoopThread> loops) {
     private static final int LOOP_LIMIT = 10_000;
@@ -35,7 +35,7 @@ public record ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.self())).join(),
                 mesh,
                 member.pipeline().modes(),
-                member::sourcesOverLimit,
+                member.sources(),
                 teamsAreOpen,
                 lifecycle.open(LoopThread.class));
     }
@@ -47,6 +47,7 @@ public record ConsolePart(
                 this::stalledLoop,
                 this::mixedModes,
                 this::tooManySources,
+                this::seriesWithoutSource,
                 this::openTeams);
     }
 
@@ -60,7 +61,7 @@ public record ConsolePart(
     }
 
     private Optional<Notice> tooManySources() {
-        List<String> sources = sourcesOverLimit.get().stream().map(Labels::toString).toList();
+        List<String> sources = senders.overLimit().stream().map(Labels::toString).toList();
         return sources.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -70,6 +71,15 @@ public record ConsolePart(
                                         + " beyond max_sources: "
                                         + Phrases.list(sources),
                                 "rules"));
+    }
+
+    private Optional<Notice> seriesWithoutSource() {
+        return senders.report().problems().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Notice.warning(
+                                "Some series belong to no source, or to an uncertain one",
+                                "sources"));
     }
 
     private Optional<Notice> unreachablePeers() {

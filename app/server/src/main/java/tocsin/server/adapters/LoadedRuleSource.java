@@ -7,6 +7,7 @@ import tocsin.config.storages.internal.PlainRules;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.promql.internal.ExporterLabels;
 import tocsin.promql.maths.GoNumber;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
@@ -24,8 +25,10 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.rulecheck.Finding;
 import tocsin.server.rulecheck.LogicCheck;
+import tocsin.server.sources.SourceReport;
 import tocsin.server.storages.ConsoleQueries;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
@@ -35,11 +38,12 @@ import tocsin.server.ui.graph.Queries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Gives explanations the running rules that are in the request's scope. Their queries run as
@@ -49,7 +53,7 @@ public record LoadedRuleSource(
         ConsoleQueries queries,
         ActiveConfiguration config,
         LateArrivals arrivals,
-        Supplier<List<Labels>> overLimit)
+        SourcesPart senders)
         implements RuleSource {
     private static final int MAX_REJECTIONS = 3;
 
@@ -112,11 +116,13 @@ public record LoadedRuleSource(
         return queries.storageOf(group).equals(Storages.LOCAL)
                 ? arrivals.of(metric, matchers).stream()
                         .filter(each ->
-                                group.readScope()
-                                                .map(team -> team.contains(each.series()))
-                                                .orElse(true)
-                                        && SourceGroups.mayHold(
-                                                SourceGroups.sourceOf(group), each.series()))
+                                exporterLabels(SourceGroups.sourceOf(group)).contains(each.series())
+                                        || (group.readScope()
+                                                        .map(team -> team.contains(each.series()))
+                                                        .orElse(true)
+                                                && SourceGroups.mayHold(
+                                                        SourceGroups.sourceOf(group),
+                                                        each.series())))
                         .toList()
                 : List.of();
     }
@@ -179,18 +185,30 @@ public record LoadedRuleSource(
     }
 
     @Override
-    public List<RuleGroupSpec> perSource() {
+    public Map<RuleGroupSpec, PerSource> perSource() {
         Configuration now = config.current();
-        return now.rules().stream()
-                .filter(group ->
-                        group.isWithin(RequestScope.current())
-                                && PerSource.of(now.perSource(), group).isPresent())
-                .toList();
+        var entries = new LinkedHashMap<RuleGroupSpec, PerSource>();
+        now.rules().stream()
+                .filter(group -> group.isWithin(RequestScope.current()))
+                .forEach(group ->
+                        PerSource.of(now.perSource(), group)
+                                .ifPresent(entry -> entries.put(group, entry)));
+        return entries;
     }
 
     @Override
     public List<Labels> sourcesOverLimit() {
-        return RequestScope.current().isPresent() ? List.of() : overLimit.get();
+        return RequestScope.current().isPresent() ? List.of() : senders.overLimit();
+    }
+
+    @Override
+    public ExporterLabels exporterLabels(Labels source) {
+        return senders.exporterLabels(source);
+    }
+
+    @Override
+    public SourceReport sources() {
+        return senders.report().within(RequestScope.current());
     }
 
     @Override

@@ -11,6 +11,7 @@ import tocsin.config.RuleFiles;
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
@@ -190,6 +191,7 @@ public final class ConfigReader {
                 RuleEngineYaml.print(tocsin, globs),
                 ofTeams,
                 perSource,
+                own.map(path -> SourceTimeout.read(path, ownText)).orElse(SourceTimeout.DEFAULT),
                 ownFile.onCall());
     }
 

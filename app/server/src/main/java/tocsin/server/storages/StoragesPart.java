@@ -18,6 +18,7 @@ import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSource;
@@ -110,7 +111,9 @@ public final class StoragesPart {
         this.memory = memory;
         this.queries = member.queries();
         this.rules = member.rules().storages();
-        this.localForApi = new CoverageWarnings(store.store(), member.ingestion());
+        this.localForApi =
+                new AttributedSeries(
+                        new CoverageWarnings(store.store(), member.ingestion()), store.sources());
         this.source = localForApi;
         this.engine = queries.forApi(new ReadByApi());
         this.network = lifecycle.opened("storages' network", Networks.open(LIMITS));

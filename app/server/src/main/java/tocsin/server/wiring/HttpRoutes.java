@@ -89,6 +89,7 @@ import tocsin.server.api.tocsin.SchedulesResource;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.api.tocsin.ShadowRulesResource;
+import tocsin.server.api.tocsin.SourcesResource;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.configs.ConfigService;
@@ -325,6 +326,7 @@ record HttpRoutes(
         var heartbeats =
                 new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
         pages.add(heartbeats);
+        pages.add(new SourcesResource(member.sources()::report));
         pages.add(new OpsgeniePingResource(heartbeats));
         pages.add(new AcksResource(acks(), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
@@ -407,7 +409,7 @@ record HttpRoutes(
                 storages.consoleQueries(),
                 member.config(),
                 member.rules().storages().lateArrivals(),
-                member::sourcesOverLimit);
+                member.sources());
     }
 
     private PipelineExplainSource recorded() {
@@ -436,6 +438,7 @@ record HttpRoutes(
                 cluster(),
                 () -> PeerProgress.of(member.mesh().inDetail()),
                 ruleStatus(),
+                member.sources()::report,
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries().forRequests(),
                 explainService(),

@@ -13,7 +13,6 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -55,42 +54,29 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
                 .flatMap(reports -> reports);
     }
 
-    /// The matching rules of `per_source` that run for no matching source.
+    /// The matching rules of `per_source` that do not run for the matching series.
     private Stream<RuleReport> withoutSource(List<Matcher> matchers) {
-        Cause cause =
-                source.sourcesOverLimit().stream()
-                        .filter(each -> LiveData.mayMatch(matchers, each))
-                        .findFirst()
-                        .map(each ->
-                                new Cause(
-                                        Reason.NOT_EVALUATED,
-                                        "the source "
-                                                + each
-                                                + " is beyond the max_sources of"
-                                                + " evaluation.per_source"))
-                        .orElse(
-                                new Cause(
-                                        Reason.NOT_EVALUATED,
-                                        "the rule runs for each source of evaluation.per_source,"
-                                            + " and no such source has sent a sample within a day"
-                                            + " or is listed in expect"));
-        return source.perSource().stream()
-                .filter(written -> !hasCopy(written, matchers))
+        var causes = new SourceCauses(source, groups, matchers);
+        return source.perSource().entrySet().stream()
                 .flatMap(written ->
-                        written.rules().stream()
+                        written.getKey().rules().stream()
                                 .filter(rule ->
                                         rule instanceof RuleSpec.Alerting
                                                 && LiveData.mayMatch(
                                                         matchers, RuleDiagnosis.staticLabels(rule)))
-                                .map(rule -> report(rule.name(), written.file(), cause)));
-    }
-
-    private boolean hasCopy(RuleGroupSpec written, List<Matcher> matchers) {
-        return groups.stream()
-                .map(RuleGroupView::spec)
-                .anyMatch(copy ->
-                        SourceGroups.writtenFile(copy.file()).equals(written.file())
-                                && LiveData.mayMatch(matchers, SourceGroups.sourceOf(copy)));
+                                .flatMap(rule ->
+                                        causes
+                                                .notEvaluated(
+                                                        written.getKey(),
+                                                        written.getValue(),
+                                                        rule,
+                                                        at)
+                                                .map(cause ->
+                                                        report(
+                                                                rule.name(),
+                                                                written.getKey().file(),
+                                                                cause))
+                                                .stream()));
     }
 
     private static boolean mayMatch(List<Matcher> matchers, Labels labels) {

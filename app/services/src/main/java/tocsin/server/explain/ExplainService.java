@@ -137,6 +137,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         .filter(_ -> !isOneKnownAlert(matchers, candidates));
         var notes = new ArrayList<>(notes(input, found, alerts, at));
         if (at.isEmpty()) {
+            notes.addAll(new SourceCauses(rules, input.groups(), matchers).notes(found));
             differing("rule files", RuleMemberView::rulesHash).ifPresent(notes::add);
             differing("routing", RuleMemberView::routingHash).ifPresent(notes::add);
         }

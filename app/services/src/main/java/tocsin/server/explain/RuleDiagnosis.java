@@ -67,13 +67,23 @@ record RuleDiagnosis(
             for (RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Alerting spec
                         && (named
-                                ? LiveData.mayMatch(matchers, staticLabels(spec))
+                                ? mayRaise(source, group.spec(), spec, matchers)
                                 : hasAlert(rule, matchers))) {
                     selected.add(new RuleDiagnosis(source, group, rule, spec, matchers));
                 }
             }
         }
         return selected;
+    }
+
+    private static boolean mayRaise(
+            RuleSource source, RuleGroupSpec group, RuleSpec rule, List<Matcher> matchers) {
+        return SourceCauses.labelsOf(source, group)
+                .anyMatch(labels ->
+                        LiveData.mayMatch(matchers, labels)
+                                && LiveData.mayMatch(
+                                        matchers,
+                                        staticLabels(rule).without(labels.toMap().keySet())));
     }
 
     /// An alert that a backlog started or ended counts, although it may no longer be active.
@@ -304,7 +314,8 @@ record RuleDiagnosis(
                 .scope()
                 .ifPresent(scope ->
                         scope.onlyValue().ifPresent(value -> labels.set(scope.label(), value)));
-        SourceGroups.sourceOf(group.spec()).forEachLabel(labels::set);
+        SourceGroups.sourceOf(group.spec())
+                .forEachLabel((name, value) -> labels.set(name, result.find(name).orElse(value)));
         return labels.build();
     }
 
@@ -348,7 +359,12 @@ record RuleDiagnosis(
                                 withOffset(found, at)
                                         .or(() -> withBacklog(found, input))
                                         .orElseGet(() -> withReset(found, at)))
-                        .orElseGet(() -> backlog(input).orElseGet(() -> unseen(at)));
+                        .orElseGet(() ->
+                                backlog(input)
+                                        .or(() ->
+                                                SourceCauses.ofWatchdog(
+                                                        source, group.spec(), spec, at))
+                                        .orElseGet(() -> unseen(at)));
         return new Outcome(
                 cause.isNoData() ? State.NO_DATA : State.INACTIVE,
                 cause.reason(),

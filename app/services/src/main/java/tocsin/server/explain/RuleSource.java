@@ -1,16 +1,20 @@
 package tocsin.server.explain;
 
+import tocsin.config.internal.PerSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.promql.internal.ExporterLabels;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.sources.SourceReport;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The loaded rules and their storages. Methods may block.
@@ -70,13 +74,23 @@ public interface RuleSource {
     }
 
     /// The groups of `evaluation.per_source` as they are written, which run only as copies.
-    default List<RuleGroupSpec> perSource() {
-        return List.of();
+    default Map<RuleGroupSpec, PerSource> perSource() {
+        return Map.of();
     }
 
     /// The sources that `max_sources` leaves out.
     default List<Labels> sourcesOverLimit() {
         return List.of();
+    }
+
+    /// The series of a source in which exporters have set its labels themselves.
+    default ExporterLabels exporterLabels(Labels source) {
+        return ExporterLabels.NONE;
+    }
+
+    /// The senders of samples.
+    default SourceReport sources() {
+        return SourceReport.NONE;
     }
 
     /// Whether a group is in shadow mode, so that it is evaluated without notifying.

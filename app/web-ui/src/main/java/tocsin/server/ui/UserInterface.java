@@ -14,6 +14,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
+import tocsin.server.sources.SourceReport;
 import tocsin.server.teams.TeamStatus;
 import tocsin.server.ui.actions.ActionPage;
 import tocsin.server.ui.actions.MessageActions;
@@ -47,6 +48,7 @@ import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.rules.RulesPage;
 import tocsin.server.ui.rules.ShadowRulesPage;
+import tocsin.server.ui.rules.SourcesPage;
 import tocsin.server.ui.silences.RecurringPage;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
@@ -83,6 +85,7 @@ public final class UserInterface {
             Supplier<ClusterStatus> cluster,
             Supplier<List<PeerProgress>> peers,
             RuleStatusService rules,
+            Supplier<SourceReport> sources,
             ReplayPage.Replaying replaying,
             Queries queries,
             ExplainService explain,
@@ -163,6 +166,7 @@ public final class UserInterface {
                         ports.alerting()::now,
                         render),
                 new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
+                new SourcesPage(ports.sources(), ports.alerting()::now, render),
                 new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, render),
                 new GraphPage(ports.queries(), ports.alerting()::now, render),

@@ -20,6 +20,7 @@ import tocsin.server.http.LoopbackServer;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.replay.Replays;
+import tocsin.server.sources.SourceReport;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
@@ -104,6 +105,7 @@ public final class Site implements AutoCloseable {
                                                         3,
                                                         List.of())),
                                 rules,
+                                () -> SourceReport.NONE,
                                 new ReplayPage.Replaying(replays, new FakeMaking()),
                                 queries,
                                 EmptyExplainSource.service(),

@@ -14,6 +14,7 @@ import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.internal.TenantIds;
 import tocsin.promql.parse.ParseException;
 import tocsin.promql.parse.Parser;
@@ -110,20 +111,9 @@ public final class Engine {
     /// A view in which expressions read the series that have these labels, and do not see the
     /// labels: as on the server that added them to what it sent.
     public Engine forSource(Labels labels) {
-        List<String> names = List.copyOf(labels.toMap().keySet());
-        Engine view = this;
-        for (String name : names) {
-            Scope scope = Scope.of(name, labels.get(name));
-            UnaryOperator<Expr> before = view.rewrite;
-            view =
-                    new Engine(
-                            view,
-                            ScopedSource.of(view.source, scope),
-                            expr -> ScopedSelectors.hide(before.apply(expr), scope),
-                            names,
-                            null);
-        }
-        return view;
+        return labels.isEmpty()
+                ? this
+                : new Engine(this, new SourceSeries(source, labels), rewrite, List.of(), null);
     }
 
     /// A view of an engine that is confined to one tenant. Only the queries that name the tenant's

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
+import tocsin.promql.internal.SourceSeries;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,7 +39,8 @@ public final class Prepared implements AutoCloseable {
 
     /// The query as the language's printer writes it.
     public String canonical() {
-        return Printer.print(expr);
+        return Printer.print(
+                engine.source() instanceof SourceSeries source ? source.overAllSeries(expr) : expr);
     }
 
     /// Evaluates at an instant.

@@ -1,6 +1,5 @@
 package tocsin.promql.internal;
 
-import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.ast.Expr;
@@ -43,21 +42,22 @@ public final class ScopedSelectors {
                 .rewrite(expr);
     }
 
-    /// For the rules of a source, whose own matchers see the scope's label as missing.
-    public static Expr hide(Expr expr, Scope scope) {
+    /// For the rules of a source: the matcher is added, except where a selector requires the label
+    /// itself, and so reads an exporter's own.
+    static Expr forSource(Expr expr, Scope scope) {
         String label = scope.label();
-        Matcher none = Matcher.promql(MatchType.EQUAL, label, "");
         return new ScopedSelectors(
                         label,
                         matchers ->
-                                with(
-                                        matchers.stream()
-                                                .filter(each ->
-                                                        !each.name().equals(label)
-                                                                || !each.matches(""))
-                                                .map(each ->
-                                                        each.name().equals(label) ? none : each),
-                                        scope))
+                                matchers.stream()
+                                                .anyMatch(each ->
+                                                        each.name().equals(label)
+                                                                && !each.matches(""))
+                                        ? matchers
+                                        : with(
+                                                matchers.stream()
+                                                        .filter(each -> !each.name().equals(label)),
+                                                scope))
                 .rewrite(expr);
     }
 

@@ -5,6 +5,7 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.RuleOrigin;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,14 +16,18 @@ final class RecordingRules {
     private RecordingRules() {}
 
     static List<Sample> samples(
-            RuleSpec.Recording rule, List<Sample> result, long sampleMillis, int limit)
+            RuleSpec.Recording rule,
+            RuleOrigin origin,
+            List<Sample> result,
+            long sampleMillis,
+            int limit)
             throws EvaluationException {
         var samples = new ArrayList<Sample>(result.size());
         var seen = new HashSet<Labels>(2 * result.size());
         for (Sample sample : result) {
             LabelsBuilder labels = sample.labels().toBuilder().set(Labels.METRIC_NAME, rule.name());
             rule.labels().forEach(labels::set);
-            Labels built = labels.build();
+            Labels built = origin.keepExporterLabels(sample.labels(), labels.build());
             if (!seen.add(built)) {
                 throw new EvaluationException(
                         "vector contains metrics with the same labelset after applying rule"

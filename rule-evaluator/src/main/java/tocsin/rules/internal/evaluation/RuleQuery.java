@@ -99,6 +99,7 @@ final class RuleQuery {
                     new Outcome.Evaluated(
                             RecordingRules.samples(
                                     recording,
+                                    rule.origin(),
                                     result.samples(),
                                     sampleMillis,
                                     group.spec().limit()),
@@ -141,7 +142,8 @@ final class RuleQuery {
         }
         TemplateExpander templates = context.templates().templatesOf(group.spec());
         List<AlertResult> alerts =
-                AlertResult.of(spec, samples, tick.slot().toEpochMilli(), templates);
+                AlertResult.of(
+                        rule, spec, samples, open.keySet(), tick.slot().toEpochMilli(), templates);
         return quotes.map(lines -> lines.addTo(alerts, samples, templates)).orElse(alerts);
     }
 

@@ -41,6 +41,7 @@ final class RuleRewind {
     /// What it reads, and the group writes after it.
     private final Set<SeriesName> writtenLater;
 
+    private final Set<Labels> openBefore;
     private final MemoryLease foldMemory;
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
@@ -64,6 +65,7 @@ final class RuleRewind {
                         : Optional.empty();
         this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
         this.writtenLater = group.readBeforeWritten(rule);
+        this.openBefore = context.stored().openSince(group, rule, first).keySet();
         this.foldMemory = context.memory().lease();
     }
 
@@ -98,7 +100,8 @@ final class RuleRewind {
             List<Sample> samples =
                     switch (rule.spec()) {
                         case RuleSpec.Recording spec ->
-                                RecordingRules.samples(spec, result, at, group.spec().limit());
+                                RecordingRules.samples(
+                                        spec, rule.origin(), result, at, group.spec().limit());
                         case RuleSpec.Alerting spec -> fold(spec, slot, result);
                     };
             series = Optional.of(samples.stream().map(Sample::labels).collect(Collectors.toSet()));
@@ -124,8 +127,10 @@ final class RuleRewind {
         Refold fold = refold.orElseThrow();
         List<AlertResult> alerts =
                 AlertResult.of(
+                        rule,
                         spec,
                         result,
+                        openBefore,
                         slot.toEpochMilli(),
                         context.templates().templatesOf(group.spec()));
         context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));

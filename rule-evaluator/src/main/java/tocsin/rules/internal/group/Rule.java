@@ -34,13 +34,15 @@ public final class Rule {
     private final String formerKey;
     private final long id;
     private final Expression expression;
+    private final RuleOrigin origin;
     private final Optional<Scope> scope;
     private final Optional<Scope> readScope;
     private @Nullable String graphPath;
     private RuleState state = new RuleState();
 
     /// `place` numbers the rules that have the same identity within a group.
-    Rule(RuleSpec spec, RuleGroupSpec of, int place, Expression expression) {
+    Rule(RuleSpec spec, RuleGroupSpec of, int place, Expression expression, RuleOrigin origin) {
+        this.origin = origin;
         this.spec = spec;
         this.group = of.key();
         this.scope = of.scope();
@@ -60,7 +62,13 @@ public final class Rule {
         Expressions language = expressions.together(together(group));
         for (RuleSpec rule : group.rules()) {
             int place = places.merge(rule.identity(), 1, Integer::sum);
-            rules.add(new Rule(rule, group, place, language.compile(rule.expression())));
+            rules.add(
+                    new Rule(
+                            rule,
+                            group,
+                            place,
+                            language.compile(rule.expression()),
+                            RuleOrigin.of(expressions)));
         }
         return rules;
     }
@@ -75,6 +83,10 @@ public final class Rule {
             }
         }
         return new Expressions.Together(texts, written);
+    }
+
+    public RuleOrigin origin() {
+        return origin;
     }
 
     public RuleSpec spec() {
@@ -214,6 +226,9 @@ public final class Rule {
 
     /// Whether one of its selectors reads a stored series.
     public boolean selects(List<Matcher> selector, Labels series) {
+        if (origin.series().isPresent()) {
+            return origin.series().get().selects(selector, series);
+        }
         return readScope
                 .map(teams ->
                         teams.contains(series)

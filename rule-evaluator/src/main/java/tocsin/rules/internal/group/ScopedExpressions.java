@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.SourceSeries;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
@@ -12,6 +14,7 @@ import tocsin.rules.SampleSink.Sample;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// The expressions of a storage, confined to a team. Two are equal if their storage and team are,
 /// so that a reload leaves the team's unchanged groups running.
@@ -20,12 +23,38 @@ public final class ScopedExpressions implements Expressions {
     private final Expressions storage;
     private final Scope scope;
     private final Expressions confined;
+    private final Optional<SourceSeries> sourceSeries;
 
     /// @param confined reads only what `storage` has in the scope
     public ScopedExpressions(Expressions storage, Scope scope, Expressions confined) {
+        this(storage, scope, confined, Optional.empty());
+    }
+
+    /// @param engine evaluates `confined`
+    public ScopedExpressions(
+            Expressions storage, Scope scope, Expressions confined, Engine engine) {
+        this(
+                storage,
+                scope,
+                confined,
+                engine.source() instanceof SourceSeries series
+                        ? Optional.of(series)
+                        : Optional.empty());
+    }
+
+    private ScopedExpressions(
+            Expressions storage,
+            Scope scope,
+            Expressions confined,
+            Optional<SourceSeries> sourceSeries) {
+        this.sourceSeries = sourceSeries;
         this.storage = storage;
         this.scope = scope;
         this.confined = confined;
+    }
+
+    Optional<SourceSeries> sourceSeries() {
+        return sourceSeries;
     }
 
     @Override
@@ -57,6 +86,7 @@ public final class ScopedExpressions implements Expressions {
     private Sample labelled(Sample sample) {
         Labels labels =
                 scope.onlyValue()
+                        .filter(_ -> sourceSeries.isEmpty())
                         .map(team -> sample.labels().with(scope.label(), team))
                         .orElse(sample.labels());
         return new Sample(labels, sample.timestampMillis(), sample.value(), sample.histogram());

@@ -21,13 +21,24 @@ public final class SourceGroups {
 
     /// The copy of a group for a source. Its scope is one of the source's labels.
     public static RuleGroupSpec copy(RuleGroupSpec group, Labels source) {
-        var file = new StringJoiner(",", SCHEME, "/" + group.file());
         RuleGroupSpec copy = group;
         for (int i = 0; i < source.size(); i++) {
-            file.add(source.name(i) + "=" + URLEncoder.encode(source.value(i), UTF_8));
             copy = copy.confinedTo(Scope.of(source.name(i), source.value(i)));
         }
-        return copy.inFile(file.toString());
+        return copy.inFile(prefixOf(source) + group.file());
+    }
+
+    /// How the files of a source's copies begin.
+    public static String prefixOf(Labels source) {
+        var prefix = new StringJoiner(",", SCHEME, "/");
+        source.forEachLabel(
+                (name, value) -> prefix.add(name + "=" + URLEncoder.encode(value, UTF_8)));
+        return prefix.toString();
+    }
+
+    /// The key of a group as it was before [#copy].
+    public static String writtenKey(RuleGroupSpec group) {
+        return group.inFile(writtenFile(group.file())).key();
     }
 
     /// The labels of a group's source; empty if it is no copy.
@@ -68,7 +79,8 @@ public final class SourceGroups {
         return group.scope()
                 .map(scope ->
                         !source.isEmpty()
-                                ? all.confinedTo(scope).forSource(source)
+                                ? (scope.contains(source) ? all : all.confinedTo(scope))
+                                        .forSource(source)
                                 : isOfTenant(group)
                                         ? all.forRulesOf(scope).forTenant(scope)
                                         : all.forRulesOf(scope))

@@ -250,7 +250,7 @@ public final class RuleMembers {
     }
 
     /// Whether any live member has a group with exactly this key.
-    boolean isLoaded(String key) {
+    public boolean isLoaded(String key) {
         return local.containsKey(key)
                 || live().stream()
                         .flatMap(member -> status(member).stream())

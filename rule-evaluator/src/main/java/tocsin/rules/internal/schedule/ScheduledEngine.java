@@ -325,6 +325,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         scheduler.stop(() -> {
             stopping.remove(key);
             scheduler.evaluator().retire(now);
+            new RetiredCopies(context, members, () -> current.values()).removed(scheduler.group());
         });
     }
 

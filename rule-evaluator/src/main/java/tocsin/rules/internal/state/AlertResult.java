@@ -6,18 +6,28 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.Rule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// One result series of an alerting rule, with expanded labels and annotations. Built off the rules
 /// loop, because templates may run queries.
 public record AlertResult(Labels labels, Labels annotations, double value) {
+    /// The alerts of a query result.
+    ///
+    /// @param open the alerts that are firing so far
     public static List<AlertResult> of(
-            RuleSpec.Alerting rule, List<Sample> samples, long atMillis, TemplateExpander expander)
+            Rule compiled,
+            RuleSpec.Alerting rule,
+            List<Sample> samples,
+            Set<Labels> open,
+            long atMillis,
+            TemplateExpander expander)
             throws EvaluationException {
         var results = new ArrayList<AlertResult>(samples.size());
         var seen = new LinkedHashSet<Labels>(2 * samples.size());
@@ -29,7 +39,14 @@ public record AlertResult(Labels labels, Labels annotations, double value) {
                             sample.value(),
                             sample.histogram(),
                             atMillis);
-            Labels labels = labels(rule, sample.labels(), data, expander);
+            Labels labels =
+                    compiled.origin()
+                            .keepExporterLabels(
+                                    sample.labels(), labels(rule, sample.labels(), data, expander));
+            if (compiled.expression().selectors().isEmpty()
+                    && !compiled.origin().allowsWatchdog(open.contains(labels))) {
+                continue;
+            }
             if (!seen.add(labels)) {
                 throw new EvaluationException(
                         "vector contains metrics with the same labelset after applying alert"

@@ -291,6 +291,30 @@ public final class AlertingRules {
         return batch;
     }
 
+    /// Ends the alerts of a rule that no member evaluates any more, and returns their resolutions.
+    public AlertBatch resolveAll(RuleGroup group, Rule rule, Instant now) {
+        var batch = new AlertBatch(group, rule, settings.get(), now);
+        for (Fingerprint id : known(rule)) {
+            RuleAlert alert = states.get(rule.key(), id).orElse(null);
+            if (alert == null) {
+                continue;
+            }
+            for (LedgerEntry entry : ledger.of(rule.key(), id)) {
+                if (entry.isOpen()) {
+                    batch.add(
+                            alert.labels(),
+                            alert.annotations(),
+                            Sender.Kind.RESOLVED,
+                            entry.with(new LedgerEntry.Closed(now, false), now),
+                            now);
+                }
+            }
+            ledger.abandon(rule.key(), id, now);
+            states.put(rule.key(), RuleAlerts.evaluated(alert, Optional.empty(), now));
+        }
+        return batch;
+    }
+
     /// Starts a fold of a rule from the state that its alerts had before the evaluation at `first`.
     public Refold refold(RuleGroup group, Rule rule, RuleSpec.Alerting spec, Instant first) {
         var refold = new Refold(group, spec, first);

@@ -59,6 +59,11 @@ final class Disturbances {
         return overlaps(SampleFault::withholdsSamples, time, time.plus(Timing.MAX_SETTLE));
     }
 
+    /// Whether no sender had reached any member for a minute.
+    boolean hadNoSender(Instant time) {
+        return overlaps(SampleFault.SENDER_LAG::equals, time, time.minusSeconds(60));
+    }
+
     boolean wasPartitioned(Instant time) {
         return overlaps(SampleFault::partitions, time, time.plus(Timing.MAX_SETTLE));
     }

@@ -320,6 +320,9 @@ final class IncidentChecker {
         if (alert.name().equals(OracleRules.CUT_OFF)) {
             return disturbances.wasPartitioned(page.startsAt());
         }
+        if (alert.name().equals(OracleRules.SILENT)) {
+            return disturbances.hadNoSender(page.startsAt());
+        }
         return disturbances.lackedSamples(page.startsAt())
                 && (OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
                         || isOnAnOldValue(page));

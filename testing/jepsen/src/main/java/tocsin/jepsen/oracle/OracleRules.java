@@ -28,6 +28,9 @@ final class OracleRules {
     /// The built-in alert of a member that reaches neither its peers nor a sender.
     static final String CUT_OFF = "TocsinMemberCutOff";
 
+    /// The built-in alert of members that get no samples.
+    static final String SILENT = "TocsinSourceSilent";
+
     /// The alerts that plain PromQL makes true when samples are missing.
     static final Set<String> TRUE_WITHOUT_SAMPLES =
             Set.of(

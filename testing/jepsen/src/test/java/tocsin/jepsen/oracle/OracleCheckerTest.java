@@ -361,4 +361,14 @@ final class OracleCheckerTest {
         fault(SampleFault.CUT_OFF, 100, 300);
         assertThat(problems()).isEmpty();
     }
+
+    @Test
+    void onlyALagOfAllSendersIsASilentSource() {
+        notified(OracleRules.SILENT, 200, 200, 330);
+        fault(SampleFault.CUT_OFF, 100, 300);
+        assertThat(problems()).containsExactly("false");
+
+        fault(SampleFault.SENDER_LAG, 100, 300);
+        assertThat(problems()).isEmpty();
+    }
 }

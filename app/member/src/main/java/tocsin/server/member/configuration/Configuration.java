@@ -6,6 +6,7 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.SourceTimeout;
 import tocsin.labels.Scope;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
@@ -39,6 +40,7 @@ public record Configuration(
         String ruleEngineYaml,
         List<TeamDocument> teamFiles,
         List<PerSource> perSource,
+        SourceTimeout sourceTimeout,
         OnCallConfig onCall) {
     /// Copies the lists.
     public Configuration {
@@ -54,7 +56,16 @@ public record Configuration(
             List<RuleGroupSpec> rules,
             String ruleEngineYaml,
             List<TeamDocument> teamFiles) {
-        this(hash, routing, own, rules, ruleEngineYaml, teamFiles, List.of(), OnCallConfig.NONE);
+        this(
+                hash,
+                routing,
+                own,
+                rules,
+                ruleEngineYaml,
+                teamFiles,
+                List.of(),
+                SourceTimeout.DEFAULT,
+                OnCallConfig.NONE);
     }
 
     /// 48 bits of a text's digest, so that it fits a gauge.
@@ -98,6 +109,7 @@ public record Configuration(
                 ruleEngineYaml,
                 teamFiles,
                 perSource,
+                sourceTimeout,
                 all);
     }
 

@@ -8,6 +8,7 @@ import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
@@ -64,7 +65,7 @@ public final class RoutedStorages {
         this.own = own;
         this.late = new LateArrivals(clock);
         this.externalUrl = externalUrl;
-        Engine engine = queries.forRules(store.store());
+        Engine engine = queries.forRules(new AttributedSeries(store.store(), store.sources()));
         embedded =
                 new Served(
                         new EmbeddedStoreExpressions(

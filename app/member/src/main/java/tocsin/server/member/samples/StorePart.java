@@ -4,6 +4,7 @@ import tocsin.durable.NewerFormatException;
 import tocsin.loop.EventLoop;
 import tocsin.rules.SampleSink;
 import tocsin.rules.internal.group.ReplicatedSink;
+import tocsin.rules.internal.group.SourceDirectory;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
@@ -19,7 +20,9 @@ import java.util.concurrent.Executor;
 ///
 /// @param metadata the descriptions of metrics that senders gave
 /// @param io runs the store's blocking work
-public record StorePart(LocalStore store, Metadata metadata, EventLoop loop, Executor io) {
+/// @param sources what is known about the senders of its samples
+public record StorePart(
+        LocalStore store, Metadata metadata, EventLoop loop, Executor io, SourceDirectory sources) {
     private static final int LOOP_LIMIT = 1_000;
 
     /// Opens the store and replays its WAL.
@@ -43,7 +46,8 @@ public record StorePart(LocalStore store, Metadata metadata, EventLoop loop, Exe
         EventLoop loop = environment.loop("store", LOOP_LIMIT);
         Executor io = environment.executor("store", Work.IO);
         environment.opened("housekeeping", Housekeeping.start(store, loop, io));
-        return new StorePart(store, new Metadata(environment.memory()), loop, io);
+        return new StorePart(
+                store, new Metadata(environment.memory()), loop, io, new SourceDirectory());
     }
 
     /// The sink for the results of queries that are too expensive to run on every member.

@@ -15,10 +15,12 @@ import tocsin.labels.Scope;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.SourceDirectory;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 class SourcesTest {
     private static final Instant NOW = Instant.parse("2026-03-02T09:00:00Z");
@@ -167,5 +170,111 @@ class SourcesTest {
                                 .orElseThrow()
                                 .isShadow(SourceGroups.copy(GROUP, EU)))
                 .isTrue();
+    }
+
+    private void scrape(String metric, String cluster, String instance) {
+        Labels labels = Labels.of("cluster", cluster, "job", "search", "instance", instance);
+        write(metric, labels, NOW.minusSeconds(15));
+    }
+
+    private List<Labels> read(Sources sources, Labels source, String expression)
+            throws EvaluationException {
+        var directory = new SourceDirectory();
+        directory.use(sources.found().exporters(), Set.of());
+        return new PromqlExpressions(engine.over(new AttributedSeries(store, directory)))
+                        .expressionsOf(SourceGroups.copy(GROUP, source))
+                        .compile(expression)
+                        .evaluate(NOW.toEpochMilli())
+                        .stream()
+                        .map(Sample::labels)
+                        .toList();
+    }
+
+    @Test
+    void anExportersOwnLabelBelongsToTheSourceOfItsTarget() throws EvaluationException {
+        scrape("up", "eu", "a");
+        scrape("up", "us", "b");
+        scrape("health", "logs", "a");
+        scrape("health", "logs", "b");
+        var sources = new Sources(store);
+        assertThat(known(sources, "labels: [cluster]", NOW)).containsExactly(EU, US);
+        assertThat(read(sources, EU, "sum by (cluster, instance) (health{cluster='logs'})"))
+                .containsExactly(Labels.of("cluster", "logs", "instance", "a"));
+        assertThat(read(sources, US, "health{cluster=''} or absent(health)")).isEmpty();
+        assertThat(sources.found().problems()).isEmpty();
+    }
+
+    @Test
+    void aTargetThatTwoSourcesHaveIsReportedAndReadByNeither() throws EvaluationException {
+        scrape("up", "eu", "a");
+        scrape("up", "us", "a");
+        scrape("health", "logs", "a");
+        var sources = new Sources(store);
+        assertThat(known(sources, "labels: [cluster]", NOW)).containsExactly(EU, US);
+        assertThat(read(sources, EU, "health")).isEmpty();
+        assertThat(sources.found().problems().getFirst().text())
+                .contains("logs", "metric_relabel_configs");
+        assertThat(known(sources, "labels: [cluster], expect: [{cluster: logs}]", NOW)).hasSize(3);
+        assertThat(sources.found().problems()).isEmpty();
+    }
+
+    @Test
+    void aValueWithAnUnknownTargetStaysASourceUntilItIsExcluded() throws EvaluationException {
+        scrape("up", "eu", "a");
+        scrape("health", "logs", "a");
+        scrape("health", "logs", "pushed");
+        var sources = new Sources(store);
+        assertThat(known(sources, "labels: [cluster]", NOW)).hasSize(2);
+        assertThat(sources.found().problems()).hasSize(1);
+        assertThat(known(sources, "labels: [cluster], matchers: [cluster!=logs]", NOW))
+                .containsExactly(EU);
+        assertThat(read(sources, EU, "health")).hasSize(1);
+    }
+
+    @Test
+    void theFirstPieceOfANewSitesScrapeGoesToNoOtherSite() {
+        scrape("up", "eu", "a");
+        var sources = new Sources(store);
+        assertThat(known(sources, "labels: [cluster]", NOW.minusSeconds(15))).containsExactly(EU);
+        scrape("health", "us", "a");
+        assertThat(known(sources, "labels: [cluster]", NOW.minusSeconds(10))).containsExactly(EU);
+        assertThat(sources.found().exporters()).isEmpty();
+    }
+
+    @Test
+    void aTeamNeverGetsTheSeriesOfAnother() {
+        scrape("up", "eu", "a");
+        scrape("health", "us", "a");
+        var sources = new Sources(store);
+        sources.reloaded(Optional.of("cluster"));
+        assertThat(known(sources, "labels: [cluster]", NOW)).containsExactly(EU, US);
+        assertThat(sources.found().exporters()).isEmpty();
+    }
+
+    @Test
+    void anEntryNamesOrMatchesItsOnlySources() {
+        scrape("up", "eu", "a");
+        scrape("up", "us", "a");
+        var sources = new Sources(store);
+        assertThat(known(sources, "labels: [cluster], only: [{cluster: eu}, {cluster: ap}]", NOW))
+                .containsExactly(EU);
+        assertThat(known(sources, "labels: [cluster], matchers: ['cluster=~u.+']", NOW))
+                .containsExactly(US);
+        assertThat(sources.found().excluded()).containsOnlyKeys(EU);
+        assertThat(sources.found().overLimit()).isEmpty();
+    }
+
+    @Test
+    void aChoiceOfSourcesThatCannotBeMeantIsRefused() {
+        var problems = new Problems();
+        var _ =
+                TocsinFile.read(
+                        OWN,
+                        settings(
+                                "labels: [cluster], only: [], matchers: [clutser=eu], expect:"
+                                        + " [{cluster: eu}]"),
+                        problems);
+        assertThat(problems.report())
+                .contains("at least one source", "must test one of the labels", "is excluded by");
     }
 }

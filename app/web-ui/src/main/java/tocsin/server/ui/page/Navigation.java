@@ -45,6 +45,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
                         group(
                                 "System",
                                 item("Cluster", "cluster", current),
+                                item("Sources", "sources", current),
                                 item("Shadow report", "shadow", current),
                                 item("Shadow rules", "shadow/rules", current),
                                 item("Status", "status", current))));

@@ -1,0 +1,167 @@
+package tocsin.server.member.sources;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.promql.internal.SourceSeries;
+import tocsin.rules.AlertSink;
+import tocsin.server.sources.SourceReport;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Raises, renews and resolves `TocsinSourceSilent`. Every member sends the same alert, and the
+/// pipeline notifies it once. Not thread-safe.
+///
+/// The alert inhibits the source's pages on absence, so it must outlast them: it is resolved only
+/// when the rules have seen that the source is back.
+final class SilentSourceAlerts {
+    static final String NAME = "TocsinSourceSilent";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SilentSourceAlerts.class);
+    private static final String LAST_SAMPLE = "last_sample";
+
+    /// Outlasts a restart, and the wait before a resolution.
+    private static final Duration LIFETIME = Duration.ofMinutes(15);
+
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    /// A delay that falls by this much shows that a backlog is still arriving.
+    private static final Duration CATCHING_UP = Duration.ofSeconds(15);
+
+    private final AlertSink sink;
+    private final String link;
+    private final Map<Labels, Alert> firing = new TreeMap<>();
+    private final Map<Labels, Ending> ending = new HashMap<>();
+
+    private record Ending(Instant since, Duration delay) {}
+
+    SilentSourceAlerts(AlertSink sink, String externalUrl) {
+        this.sink = sink;
+        this.link = externalUrl + "/sources";
+    }
+
+    /// The alert about a source.
+    Alert of(Labels source, Optional<Instant> lastSample, Instant now) {
+        Optional<String> time = lastSample.map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString());
+        String summary =
+                (source.isEmpty()
+                                ? "No sender has sent samples"
+                                : "The source "
+                                        + SourceReport.nameOf(source)
+                                        + " has sent no samples")
+                        + time.map(at -> " since " + at).orElse("")
+                        + ".";
+        return new Alert(
+                source.with(Labels.ALERT_NAME, NAME).with("severity", "critical"),
+                Labels.of(
+                        "summary",
+                        summary,
+                        "description",
+                        "Rules cannot detect problems there, and firing alerts will resolve for"
+                            + " lack of samples. Check the Prometheus and its remote write. If it"
+                            + " is gone for good, "
+                                + (source.isEmpty()
+                                        ? "set evaluation.source_timeout to 0s."
+                                        : "exclude it in evaluation.per_source."),
+                        LAST_SAMPLE,
+                        time.orElse("unknown")),
+                now,
+                now.plus(LIFETIME),
+                now,
+                link,
+                false);
+    }
+
+    /// The sources whose alerts this member keeps firing.
+    Set<Labels> sources() {
+        return new TreeSet<>(firing.keySet());
+    }
+
+    boolean isFiring(Labels source) {
+        return firing.containsKey(source);
+    }
+
+    /// The last sample before a source fell silent, to the second.
+    Optional<Instant> lastSample(Labels source) {
+        try {
+            return Optional.ofNullable(firing.get(source))
+                    .map(alert -> Instant.parse(alert.annotations().get(LAST_SAMPLE)));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Continues an alert from before this member started.
+    void restore(Labels source, Alert stored) {
+        firing.put(
+                source, stored.labelled(of(source, Optional.empty(), stored.startsAt()).labels()));
+    }
+
+    /// Raises the alert, or keeps it firing.
+    void silent(Labels source, Optional<Instant> lastSample, Instant now) {
+        ending.remove(source);
+        if (firing.containsKey(source)) {
+            renew(source, RENEWAL, now);
+        } else if (firing.keySet().stream()
+                .noneMatch(wider -> !wider.isEmpty() && SourceSeries.hasLabels(source, wider))) {
+            // Entries with different labels know one server under several names.
+            LOG.atWarn()
+                    .addKeyValue("sender", SourceReport.nameOf(source))
+                    .log("A source has stopped sending samples");
+            send(source, of(source, lastSample, now));
+        }
+    }
+
+    /// Keeps an alert from expiring while this member cannot judge. It does so seldom, because its
+    /// peers may know better.
+    void keep(Labels source, Instant now) {
+        renew(source, LIFETIME.dividedBy(2), now);
+    }
+
+    private void renew(Labels source, Duration after, Instant now) {
+        Alert alert = firing.get(source);
+        if (alert != null && !now.isBefore(alert.updatedAt().plus(after))) {
+            send(source, alert.heardAt(now).endingAt(now.plus(LIFETIME)));
+        }
+    }
+
+    private void send(Labels source, Alert alert) {
+        firing.put(source, alert);
+        sink.accept(List.of(alert));
+    }
+
+    /// Resolves the alert once the source has caught up and `wait` has passed. It is not renewed
+    /// meanwhile, which could undo a peer's resolution.
+    void ended(Labels source, Duration delay, Duration wait, Instant now) {
+        Alert alert = firing.get(source);
+        if (alert == null) {
+            return;
+        }
+        Ending end = ending.get(source);
+        if (end == null) {
+            ending.put(source, new Ending(now, delay));
+        } else if (delay.plus(CATCHING_UP).compareTo(end.delay()) < 0) {
+            ending.put(source, new Ending(now, delay));
+            renew(source, RENEWAL, now);
+        } else if (!now.isBefore(end.since().plus(wait)) && now.isAfter(alert.startsAt())) {
+            firing.remove(source);
+            ending.remove(source);
+            LOG.atInfo()
+                    .addKeyValue("sender", SourceReport.nameOf(source))
+                    .log("A silent source is back, or was retired");
+            sink.accept(List.of(alert.heardAt(now).endingAt(now)));
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package tocsin.server.member.sources;
+
+import tocsin.config.TocsinFile;
+import tocsin.config.internal.SourceTimeout;
+import tocsin.config.internal.Sources;
+import tocsin.labels.Labels;
+import tocsin.promql.source.SourceException;
+import tocsin.rules.SampleCoverage;
+import tocsin.rules.internal.group.SourceDirectory.Liveness;
+import tocsin.rules.internal.time.RuleTiming;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.sources.SourceReport.State;
+import tocsin.storage.local.LocalStore;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/// Decides which sources are silent. Every member does so by itself, from its stored samples.
+///
+/// A source is watched if it has sent `up` or is expected. It is silent once this member has been
+/// able to receive for the whole timeout, and has got no newer sample. It stays so until it sends
+/// again or is retired, also when the store has forgotten it.
+///
+/// One thread calls [#check]; any may read the results.
+final class SourceMonitor {
+    /// A longer time between two checks means that the process was paused.
+    private static final Duration PAUSE = Duration.ofSeconds(45);
+
+    /// The longest time for which the alert outlasts its cause.
+    private static final Duration MAX_WAIT = Duration.ofMinutes(5);
+
+    private static final int MAX_EXCLUDED = 50;
+
+    private final LocalStore store;
+    private final SilentSourceAlerts alerts;
+    private final Duration retained;
+
+    /// Sources with fewer labels come first, so that theirs is the one alert about a server.
+    private final Map<Labels, SourceActivity> followed =
+            new TreeMap<>(
+                    Comparator.comparingInt(Labels::size).thenComparing(Comparator.naturalOrder()));
+
+    /// The sources with an alert that this process has watched.
+    private final Set<Labels> watched = new HashSet<>();
+
+    private Instant checkedAt = Instant.EPOCH;
+    private Instant listeningSince = Instant.EPOCH;
+    private boolean wasInMajority;
+    private volatile Map<Labels, Status> statuses = Map.of();
+
+    /// What one check knows of this member.
+    ///
+    /// @param completeSince its [SampleCoverage]
+    /// @param peersAgree whether all members have the same rule groups; it may block
+    record Situation(
+            Configuration config,
+            Sources.Found found,
+            boolean isInMajority,
+            long completeSince,
+            BooleanSupplier peersAgree,
+            Instant now) {}
+
+    record Status(
+            State state,
+            Liveness liveness,
+            Optional<Instant> lastSample,
+            Optional<Duration> delay) {}
+
+    /// @param retention that of the store
+    SourceMonitor(LocalStore store, SilentSourceAlerts alerts, Duration retention) {
+        this.store = store;
+        this.alerts = alerts;
+        this.retained =
+                (retention.isPositive()
+                                ? Collections.min(List.of(retention, Sources.MEMORY))
+                                : Sources.MEMORY)
+                        .minus(MAX_WAIT);
+    }
+
+    /// By source, in order.
+    Map<Labels, Status> statuses() {
+        return statuses;
+    }
+
+    Liveness liveness(Labels source) {
+        Status status = statuses.get(source);
+        return status == null ? Liveness.UNKNOWN : status.liveness();
+    }
+
+    /// Blocks.
+    void check(Situation at) throws SourceException {
+        follow(at);
+        for (SourceActivity activity : followed.values()) {
+            activity.update(at.now().toEpochMilli());
+        }
+        if (!isListening(at)) {
+            listeningSince = at.now();
+        }
+        checkedAt = at.now();
+        wasInMajority = at.isInMajority();
+
+        var next = new TreeMap<Labels, Status>();
+        for (var each : followed.entrySet()) {
+            next.put(each.getKey(), judge(each.getKey(), each.getValue(), at));
+        }
+        statuses = next;
+        endRetired(at);
+    }
+
+    /// The alerts that this one inhibits end at once only if all members have reloaded. Those of a
+    /// source that a restart has retired are left to expire.
+    private void endRetired(Situation at) {
+        watched.retainAll(alerts.sources());
+        for (Labels source : alerts.sources()) {
+            Status status = statuses.get(source);
+            if (status != null
+                    && status.state() != State.EXCLUDED
+                    && status.state() != State.UNWATCHED) {
+                watched.add(source);
+            } else {
+                boolean haveEnded = watched.contains(source) && at.peersAgree().getAsBoolean();
+                alerts.ended(source, Duration.ZERO, haveEnded ? Duration.ZERO : MAX_WAIT, at.now());
+            }
+        }
+    }
+
+    private void follow(Situation at) {
+        var wanted = new HashSet<>(at.found().files().keySet());
+        if (at.config().perSource().isEmpty()) {
+            wanted.add(Labels.EMPTY);
+        }
+        at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
+        alerts.sources().stream()
+                .filter(source -> hasOutlastedItsSamples(source, at))
+                .forEach(wanted::add);
+        followed.forEach((source, activity) -> {
+            if (!wanted.contains(source)) {
+                activity.close();
+            }
+        });
+        followed.keySet().retainAll(wanted);
+        wanted.forEach(source ->
+                followed.computeIfAbsent(
+                        source, _ -> new SourceActivity(store, source, at.now().toEpochMilli())));
+    }
+
+    /// Samples that are gone sooner were deleted, which retires their source. A member that is
+    /// still copying its peers' samples cannot tell.
+    private boolean hasOutlastedItsSamples(Labels source, Situation at) {
+        return at.config().perSource().stream().anyMatch(entry -> entry.allows(source))
+                && alerts.lastSample(source)
+                        .filter(last ->
+                                at.completeSince() > last.toEpochMilli()
+                                        || last.plus(retained).isBefore(at.now()))
+                        .isPresent();
+    }
+
+    /// Without a majority, only the samples of another source show that senders can reach it.
+    private boolean isListening(Situation at) {
+        Instant recently =
+                at.now().minus(at.config().sourceTimeout().shortest().multipliedBy(3).dividedBy(4));
+        return at.completeSince() != SampleCoverage.NONE
+                && Duration.between(checkedAt, at.now()).abs().compareTo(PAUSE) < 0
+                && at.isInMajority() == wasInMajority
+                && (wasInMajority
+                        || followed.values().stream()
+                                .anyMatch(each -> each.heardAt().isAfter(recently)));
+    }
+
+    private Status judge(Labels source, SourceActivity activity, Situation at)
+            throws SourceException {
+        SourceTimeout setting = at.config().sourceTimeout();
+        Instant now = at.now();
+        boolean isWatched =
+                !setting.isOff()
+                        && (activity.hasUp()
+                                || alerts.isFiring(source)
+                                || at.config().perSource().stream()
+                                        .anyMatch(entry -> entry.expected().contains(source)));
+        if ((isWatched || !source.isEmpty()) && isOverdue(activity, setting, now)) {
+            activity.scan(at.found().written(), now.toEpochMilli());
+        }
+        Optional<Instant> last = activity.lastSample().or(() -> alerts.lastSample(source));
+        if (at.found().excluded().containsKey(source)) {
+            return new Status(State.EXCLUDED, Liveness.UNKNOWN, last, activity.delay());
+        }
+        if (!isWatched) {
+            return new Status(State.UNWATCHED, Liveness.ALIVE, last, activity.delay());
+        }
+        if (!isOverdue(activity, setting, now)) {
+            if (alerts.isFiring(source)) {
+                alerts.ended(
+                        source,
+                        activity.delay().orElse(Duration.ZERO),
+                        untilEvaluated(at.config()),
+                        now);
+            }
+            return new Status(State.SENDING, Liveness.ALIVE, last, activity.delay());
+        }
+        Duration quiet =
+                Duration.between(Collections.max(List.of(activity.heardAt(), listeningSince)), now);
+        if (quiet.compareTo(timeout(activity, setting)) < 0) {
+            alerts.keep(source, now);
+            return new Status(
+                    alerts.isFiring(source) ? State.SILENT : State.WAITING,
+                    Liveness.UNKNOWN,
+                    last,
+                    activity.delay());
+        }
+        alerts.silent(source, last, now);
+        boolean isDead = last.filter(now.minus(setting.ofWatchdog())::isBefore).isEmpty();
+        return new Status(
+                State.SILENT, isDead ? Liveness.DEAD : Liveness.UNKNOWN, last, activity.delay());
+    }
+
+    /// Until a sample has been seen to arrive, only the age of the newest one is known.
+    private static boolean isOverdue(SourceActivity activity, SourceTimeout setting, Instant now)
+            throws SourceException {
+        if (activity.lastSample().isEmpty()) {
+            return true;
+        }
+        Duration quiet =
+                Duration.between(
+                        activity.delay().isPresent()
+                                ? activity.heardAt()
+                                : activity.lastSample().get(),
+                        now);
+        return quiet.compareTo(setting.shortest()) >= 0
+                && quiet.compareTo(timeout(activity, setting)) >= 0;
+    }
+
+    private static Duration timeout(SourceActivity activity, SourceTimeout setting)
+            throws SourceException {
+        return activity.lastSample().isEmpty()
+                ? setting.withoutSamples()
+                : setting.of(activity.interval());
+    }
+
+    /// The time for a scrape or a recording rule, and then for an alerting rule, to take a turn.
+    private static Duration untilEvaluated(Configuration config) {
+        TocsinFile.Evaluation defaults = config.own().evaluation();
+        Duration longest =
+                config.rules().stream()
+                        .map(group ->
+                                group.interval()
+                                        .orElse(defaults.interval())
+                                        .multipliedBy(2)
+                                        .plus(group.queryOffset().orElse(defaults.queryOffset())))
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO);
+        return Collections.min(
+                List.of(longest.plus(RuleTiming.DEFAULT.settling().batchAge()), MAX_WAIT));
+    }
+}

@@ -1,0 +1,229 @@
+package tocsin.server.member.sources;
+
+import com.google.common.base.Suppliers;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alert.Alert;
+import tocsin.cluster.ClusterView;
+import tocsin.config.Scopes;
+import tocsin.config.Storages;
+import tocsin.config.internal.Sources;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.source.SourceException;
+import tocsin.rules.AlertSink;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleMemberView;
+import tocsin.rules.SampleCoverage;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.Work;
+import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.rules.RulesPart;
+import tocsin.server.member.samples.StorePart;
+import tocsin.server.sources.SourceReport;
+import tocsin.storage.local.LocalStore;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Wires the search for sources, and the check that they still send.
+public final class SourcesPart {
+    private static final Logger LOG = LoggerFactory.getLogger(SourcesPart.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+    private final Joined with;
+    private final Environment environment;
+    private final ClusterView cluster;
+    private final Sources sources;
+    private final SilentSourceAlerts alerts;
+    private final SourceMonitor monitor;
+    private final SourceProblems problems;
+    private volatile Optional<Searched> searched = Optional.empty();
+    private volatile Supplier<SourceReport> report = () -> SourceReport.NONE;
+
+    /// The components that it uses.
+    public record Joined(
+            StorePart store,
+            MeshPart mesh,
+            SampleCoverage coverage,
+            PipelinePart pipeline,
+            RulesPart rules,
+            AlertSink alerts) {}
+
+    private record Searched(Configuration config, Sources.Found found) {}
+
+    public SourcesPart(Joined with, MemberSettings settings, Environment environment) {
+        this.with = with;
+        this.environment = environment;
+        LocalStore store = with.store().store();
+        cluster = with.mesh().cluster(with.store().loop());
+        sources = new Sources(store);
+        alerts = new SilentSourceAlerts(with.alerts(), settings.externalUrl());
+        monitor = new SourceMonitor(store, alerts, settings.store().retention());
+        problems = new SourceProblems(store);
+        with.store().sources().judgeBy(monitor::liveness);
+        new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());
+    }
+
+    /// Call it before [#expand] when the configuration has changed.
+    public void reloaded(Scopes teams) {
+        sources.reloaded(Optional.of(teams.label()).filter(_ -> teams.enabled()));
+    }
+
+    /// Searches for sources, and returns the groups to evaluate. Blocks. One thread at a time.
+    public List<RuleGroupSpec> expand(Configuration config) {
+        List<RuleGroupSpec> groups =
+                sources.expand(config.rules(), config.perSource(), environment.clock().instant());
+        Sources.Found found = sources.found();
+        with.store().sources().use(found.exporters(), found.copiedGroups());
+        searched = Optional.of(new Searched(config, found));
+        return groups;
+    }
+
+    /// Begins to check the sources, after the first search.
+    public void start() {
+        environment
+                .executor("source-check", Work.CONFIGURATION)
+                .execute(() -> {
+                    try {
+                        restoreAlerts(searched.orElseThrow().config());
+                        while (true) {
+                            check(searched.orElseThrow());
+                            environment.sleep(CHECK_INTERVAL);
+                        }
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    /// A stored alert has been relabeled, so its source is the one whose alert would look the same.
+    private void restoreAlerts(Configuration config) {
+        Instant now = environment.clock().instant();
+        var stored = new CompletableFuture<List<Alert>>();
+        with.pipeline()
+                .loop()
+                .surely(() ->
+                        stored.complete(
+                                with.pipeline()
+                                        .pipeline()
+                                        .views()
+                                        .candidates(
+                                                List.of(
+                                                        Matcher.equal(
+                                                                Labels.ALERT_NAME,
+                                                                SilentSourceAlerts.NAME)))));
+        for (Alert alert : stored.join()) {
+            Stream.of(
+                            config.perSource().stream()
+                                    .map(entry -> alert.labels().retain(entry.labels())),
+                            sources.found().files().keySet().stream(),
+                            Stream.of(Labels.EMPTY))
+                    .flatMap(candidates -> candidates)
+                    .filter(source ->
+                            alert.name().equals(SilentSourceAlerts.NAME)
+                                    && !alert.isResolved(now)
+                                    && RuleAlertSink.labelled(
+                                                    config.own(),
+                                                    List.of(
+                                                            alerts.of(
+                                                                    source, Optional.empty(), now)))
+                                            .stream()
+                                            .anyMatch(sent -> sent.labels().equals(alert.labels())))
+                    .findFirst()
+                    .ifPresent(source -> alerts.restore(source, alert));
+        }
+    }
+
+    private void check(Searched last) {
+        try {
+            var situation =
+                    new SourceMonitor.Situation(
+                            last.config(),
+                            last.found(),
+                            with.store().loop().ask(cluster::isInMajority).join(),
+                            with.coverage().completeSince(),
+                            () ->
+                                    with.rules().members().stream()
+                                                    .map(RuleMemberView::rulesHash)
+                                                    .distinct()
+                                                    .count()
+                                            <= 1,
+                            environment.clock().instant());
+            monitor.check(situation);
+            Map<Labels, SourceMonitor.Status> statuses = monitor.statuses();
+            problems.check(situation, statuses);
+            report = Suppliers.memoize(() -> describe(statuses, last));
+        } catch (SourceException | RuntimeException e) {
+            LOG.atError().setCause(e).log("Checking the sources failed; it will be tried again");
+        }
+    }
+
+    private SourceReport describe(Map<Labels, SourceMonitor.Status> statuses, Searched last) {
+        var listed = new ArrayList<SourceReport.Source>();
+        Matcher notWritten = SourceActivity.notIn(last.found().written());
+        statuses.forEach((source, status) -> {
+            ExporterLabels exporters =
+                    last.found().exporters().getOrDefault(source, ExporterLabels.NONE);
+            int series =
+                    Stream.concat(Stream.of(source), exporters.exclusive().stream())
+                            .mapToInt(labels ->
+                                    with.store()
+                                            .store()
+                                            .headSeries(SourceActivity.sentBy(labels, notWritten)))
+                            .sum();
+            if (!source.isEmpty() || series > 0 || status.lastSample().isPresent()) {
+                listed.add(
+                        new SourceReport.Source(
+                                source,
+                                status.state(),
+                                status.lastSample(),
+                                status.delay(),
+                                series,
+                                files(source, last)));
+            }
+        });
+        return new SourceReport(listed, problems.current());
+    }
+
+    private static List<String> files(Labels source, Searched last) {
+        return source.isEmpty()
+                ? last.config().rules().stream()
+                        .filter(group ->
+                                last.config().own().storages().of(group).equals(Storages.LOCAL))
+                        .map(RuleGroupSpec::file)
+                        .distinct()
+                        .sorted()
+                        .toList()
+                : List.copyOf(last.found().files().getOrDefault(source, Set.of()));
+    }
+
+    public ExporterLabels exporterLabels(Labels source) {
+        return with.store().sources().exporterLabels(source);
+    }
+
+    /// The result of the last check.
+    public SourceReport report() {
+        return report.get();
+    }
+
+    /// The sources for which rules are not evaluated, because `max_sources` is reached.
+    public List<Labels> overLimit() {
+        return sources.found().overLimit();
+    }
+}

@@ -1,0 +1,60 @@
+package tocsin.rules.internal.group;
+
+import tocsin.labels.Labels;
+import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.internal.SourceSeries;
+import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
+
+import java.util.Optional;
+
+/// How the source for which a rule runs affects its results. Thread-safe.
+///
+/// @param series empty for a rule that reads all sources
+public record RuleOrigin(Optional<SourceSeries> series) {
+    static RuleOrigin of(Expressions expressions) {
+        return new RuleOrigin(
+                expressions instanceof ScopedExpressions scoped
+                        ? scoped.sourceSeries()
+                        : Optional.empty());
+    }
+
+    /// Gives a result back an exporter's own label, which the source's has replaced. It does so
+    /// only if the result is then still one of the source's series.
+    ///
+    /// @param read the labels that the expression gave
+    public Labels keepExporterLabels(Labels read, Labels result) {
+        if (series.isEmpty()) {
+            return result;
+        }
+        ExporterLabels exporters = series.get().lookup().exporterLabels(series.get().source());
+        Labels kept = result;
+        for (String name : exporters.names()) {
+            kept = read.has(name) ? kept.with(name, read.get(name)) : kept;
+        }
+        return exporters.contains(kept) ? kept : result;
+    }
+
+    /// Whether an alert of a rule that reads no series, such as `Watchdog`, may fire.
+    public boolean allowsWatchdog(boolean isFiring) {
+        return switch (directory()
+                .map(all -> all.liveness(series.orElseThrow().source()))
+                .orElse(SourceDirectory.Liveness.ALIVE)) {
+            case ALIVE -> true;
+            case UNKNOWN -> isFiring;
+            case DEAD -> false;
+        };
+    }
+
+    /// Whether a copy was removed because of its source, while its group is still configured.
+    public boolean isRetired(RuleGroupSpec removed) {
+        String written = SourceGroups.writtenKey(removed);
+        return directory().filter(all -> all.isCopied(written)).isPresent();
+    }
+
+    private Optional<SourceDirectory> directory() {
+        return series.map(SourceSeries::lookup)
+                .filter(SourceDirectory.class::isInstance)
+                .map(SourceDirectory.class::cast);
+    }
+}
