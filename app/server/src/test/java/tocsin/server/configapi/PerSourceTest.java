@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /// What the tools of a member say about rules that run for each source.
 @Tag("long")
@@ -52,6 +53,7 @@ class PerSourceTest {
         root = cluster.as("root");
         pool(EU, 90);
         pool(US, 10);
+        write(Labels.of("__name__", "up", "area", "a", "instance", "forgotten"), 1);
         write(EU.with("__name__", "only_eu"), 1);
         write(Labels.of("__name__", "pool", "cluster", "stray", "area", "a"), 1);
         Files.writeString(folder.resolve("tocsin.yml"), SETTINGS);
@@ -200,5 +202,38 @@ class PerSourceTest {
         assertThat(root.post("/-/reload", "").body())
                 .contains("tocsin.yml:5", "reads a remote storage");
         await("Busy", "cluster=eu", "firing", "Firing since");
+    }
+
+    @Test
+    void sourcesAreListedAndTheirGroupIsShownOnce() throws Throwable {
+        eventually(() -> {
+            JsonNode eu =
+                    new ObjectMapper()
+                            .readTree(root.get("/api/tocsin/v1/sources").body())
+                            .at("/sources/0");
+            assertThat(eu.path("name").asText()).isEqualTo("area=a,cluster=eu");
+            assertThat(eu.path("series").asInt()).isEqualTo(3);
+            assertThat(eu.at("/ruleFiles/0").asText()).endsWith("rules.yml");
+            assertThat(eu.has("lastSampleAt")).isTrue();
+            assertThat(root.get("/metrics").body())
+                    .contains("tocsin_source_series{source=\"area=a,cluster=us\"} 2");
+        });
+        assertThat(root.get("/sources").body()).contains("rules.yml", "unwatched");
+        assertThat(root.get("/rules").body())
+                .containsOnlyOnce("<b>Busy</b>")
+                .contains("cluster%3Deu", "cluster%3Dus");
+        for (String path : List.of("/sources", "/api/tocsin/v1/sources")) {
+            assertThat(cluster.as("shop").get(path).body())
+                    .doesNotContain("rules.yml", "forgotten");
+        }
+    }
+
+    @Test
+    void aSenderWithoutTheLabelIsReportedAndExplained() throws Throwable {
+        eventually(() ->
+                assertThat(root.get("/api/tocsin/v1/sources").body())
+                        .contains("forgotten", "lacks the label cluster"));
+        assertThat(explain(root, "Busy", "instance=forgotten", "").path("verdict").asText())
+                .contains("belongs to no source");
     }
 }

@@ -16,9 +16,11 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.sources.SourceReport;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.graph.GraphPage;
@@ -99,6 +101,11 @@ public final class RulesPage {
             List<Late> late,
             String moreLate) {}
 
+    /// The copy of a group for one source.
+    ///
+    /// @param trouble the worst kind of its rules; empty if all are quiet
+    record Copy(String source, String trouble, String link) {}
+
     record Group(
             String id,
             String name,
@@ -111,7 +118,12 @@ public final class RulesPage {
             int count,
             String replay,
             boolean shadow,
-            boolean paused) {}
+            boolean paused,
+            List<Copy> copies) {
+        boolean hasCopies() {
+            return !copies.isEmpty();
+        }
+    }
 
     record Model(
             boolean none,
@@ -145,9 +157,10 @@ public final class RulesPage {
                 all.stream()
                         .filter(group -> group.spec().extensions().paused() && kind.equals("all"))
                         .filter(group -> contains(group.spec().key(), search));
-        List<RuleGroupView> wanted =
-                Stream.concat(paused, filter.ofSelectedKind(named).stream()).toList();
-        Cut<RuleGroupView> cut = Paging.cut(wanted, page, GROUPS, filter::page);
+        List<List<RuleGroupView>> wanted =
+                SourceCopies.byGroup(
+                        Stream.concat(paused, filter.ofSelectedKind(named).stream()).toList());
+        Cut<List<RuleGroupView>> cut = Paging.cut(wanted, page, GROUPS, filter::page);
         Instant now = clock.get();
         return new Model(
                 all.isEmpty(),
@@ -188,11 +201,24 @@ public final class RulesPage {
         };
     }
 
-    private Group group(RuleGroupView view, Instant now) {
+    private static Copy copy(RuleGroupView view) {
+        Labels source = SourceGroups.sourceOf(view.spec());
+        return new Copy(
+                SourceReport.nameOf(source),
+                Stream.of("unhealthy", "firing", "pending")
+                        .filter(kind -> view.rules().stream().anyMatch(rule -> is(rule, kind)))
+                        .findFirst()
+                        .orElse(""),
+                Link.to("rules").with("search", view.spec().file()).toString());
+    }
+
+    private Group group(List<RuleGroupView> copies, Instant now) {
+        RuleGroupView view = SourceCopies.join(copies);
+        String file = SourceGroups.writtenFile(view.spec().file());
         return new Group(
                 "rg" + Integer.toHexString(view.spec().key().hashCode()),
                 view.spec().name(),
-                view.spec().file(),
+                file,
                 DurationText.format(view.interval()),
                 Ago.of(view.lastEvaluation().orElse(now), now),
                 view.lastEvaluation().isPresent(),
@@ -200,9 +226,12 @@ public final class RulesPage {
                 view.lastDuration().isZero() ? "" : took(view.lastDuration()),
                 view.rules().stream().map(rule -> rule(view, rule, now)).toList(),
                 view.rules().size(),
-                Link.to("rules/replay").with("file", view.spec().file()).toString(),
+                Link.to("rules/replay").with("file", file).toString(),
                 view.shadow(),
-                view.spec().extensions().paused());
+                view.spec().extensions().paused(),
+                file.equals(view.spec().file())
+                        ? List.of()
+                        : copies.stream().map(RulesPage::copy).toList());
     }
 
     private Rule rule(RuleGroupView group, RuleView view, Instant now) {
@@ -229,7 +258,10 @@ public final class RulesPage {
                 queries.windowOf(group.spec(), spec).orElse(""),
                 alerting.map(each -> length(each.holdFor())).orElse(""),
                 alerting.map(each -> length(each.keepFiringFor())).orElse(""),
-                AlertRow.chips(Labels.of(spec.labels()), AlertQuery.ALL),
+                AlertRow.chips(
+                        Labels.of(spec.labels())
+                                .without(SourceGroups.sourceOf(group.spec()).toMap().keySet()),
+                        AlertQuery.ALL),
                 took(view.lastDuration()),
                 Ago.of(view.lastEvaluation().orElse(now), now),
                 view.lastEvaluation().isPresent(),
