@@ -90,6 +90,7 @@ public final class ShadowRulesCommand implements Callable<Integer> {
             out.print("No rules have been compared yet.\n");
             return;
         }
+        printCauses(report.path("causes"), out);
         var rules =
                 new Table(
                         "Group",
@@ -125,6 +126,25 @@ public final class ShadowRulesCommand implements Callable<Integer> {
                 RESULTS.stream()
                         .map(result -> report.path("counts").path(result).asInt() + " " + result)
                         .collect(Collectors.joining(", ", "\n", "\n")));
+    }
+
+    private static void printCauses(JsonNode causes, PrintStream out) {
+        if (causes.isEmpty()) {
+            return;
+        }
+        out.print("Causes:\n");
+        for (JsonNode cause : causes) {
+            int rules = cause.path("rules").asInt();
+            line(
+                    out,
+                    "  %s: %s %s"
+                            .formatted(
+                                    cause.path("reason").asText(),
+                                    rules == 1 ? "1 rule," : rules + " rules, such as",
+                                    cause.path("rule").asText()));
+            line(out, "    " + cause.path("detail").asText());
+        }
+        out.print("\n");
     }
 
     /// The copies of a group for several sources have the same name.

@@ -53,6 +53,17 @@ public final class ShadowRulesResource {
         write(json, "warnings", report.warnings());
         write(json, "notes", report.notes());
         writeCounts(json, report::count);
+        json.writeArrayFieldStart("causes");
+        for (RulesReport.CauseCount cause : report.causes()) {
+            json.writeStartObject();
+            json.writeStringField("reason", cause.reason());
+            json.writeNumberField("rules", cause.rules());
+            json.writeNumberField("findings", cause.findings());
+            json.writeStringField("rule", cause.rule());
+            json.writeStringField("detail", cause.detail());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("groups");
         for (RulesReport.Group group : report.groups()) {
             json.writeStartObject();

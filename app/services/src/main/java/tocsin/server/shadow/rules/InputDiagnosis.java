@@ -294,10 +294,11 @@ final class InputDiagnosis {
         Labels other =
                 labels.filter(
                         name -> source.has(name) && !source.get(name).equals(labels.get(name)));
-        if (!other.isEmpty()) {
+        if (!other.isEmpty()
+                && !server.labelling().written(labels).contains(Optional.<Labels>empty())) {
             return new Cause(
                     Reason.EXTERNAL_LABEL,
-                    "Remote write keeps the labels %s of %s, so it counts as another source. Rename them when scraping, or tell the sources apart by another label."
+                    "Remote write keeps the labels %s of %s, and its target does not show its source, so it counts as another source or as none. Rename them when scraping, or tell the sources apart by another label."
                             .formatted(other, text(labels)));
         }
         List<Optional<Labels>> written = server.labelling().written(labels);

@@ -154,6 +154,18 @@ final class RuleComparisons {
             try {
                 if (pair.name().alerting()) {
                     rule.aboutSeries = whileQuiet(pair, round);
+
+                } else {
+                    SeriesComparison.Outcome outcome = SeriesComparison.of(pair, round);
+                    rule.matchingSeries = outcome.matching();
+                    rule.log.replace(Subject.SERIES, outcome.differences(), round.now());
+                    boolean isEmpty = outcome.matching() == 0 && outcome.differences().isEmpty();
+                    rule.aboutSeries = isEmpty ? brokenJoin(pair, round) : Optional.empty();
+                }
+                if (rule.aboutSeries.isEmpty() && rule.log.current(Subject.SERIES).isEmpty()) {
+                    rule.aboutSeries = lostInput(pair, round);
+                }
+                if (pair.name().alerting()) {
                     pause =
                             round.config()
                                     .interval()
@@ -161,12 +173,6 @@ final class RuleComparisons {
                                             rule.aboutSeries.isPresent()
                                                     ? RECHECK_ROUNDS
                                                     : INPUT_ROUNDS);
-                } else {
-                    SeriesComparison.Outcome outcome = SeriesComparison.of(pair, round);
-                    rule.matchingSeries = outcome.matching();
-                    rule.log.replace(Subject.SERIES, outcome.differences(), round.now());
-                    boolean isEmpty = outcome.matching() == 0 && outcome.differences().isEmpty();
-                    rule.aboutSeries = isEmpty ? brokenJoin(pair, round) : Optional.empty();
                 }
             } catch (IOException e) {
                 round.queryFailed();
@@ -202,6 +208,17 @@ final class RuleComparisons {
             Optional<Finding> unfiltered = new QuietComparison(round, pair, theirs).find();
             if (unfiltered.isPresent()) {
                 return unfiltered;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Finding> lostInput(RulePair pair, Round round) throws IOException {
+        for (RulePair.Theirs theirs : pair.theirs()) {
+            Optional<Finding> lost =
+                    new RelabelingCheck(round, pair.ours().orElseThrow(), theirs).input();
+            if (lost.isPresent()) {
+                return lost;
             }
         }
         return Optional.empty();
@@ -246,7 +263,11 @@ final class RuleComparisons {
             rule.aboutSeries.ifPresent(ofRule::add);
             for (RulePair.Theirs theirs : pair.theirs()) {
                 offsets.compare(pair.ours().get(), theirs, round).ifPresent(ofRule::add);
+                new RelabelingCheck(round, pair.ours().get(), theirs)
+                        .alert()
+                        .ifPresent(ofRule::add);
             }
+            SetupCheck.watchdog(pair.ours().get(), round).ifPresent(ofRule::add);
         }
         rule.log.replace(Subject.RULE, ofRule, now);
         var unlisted = new EnumMap<Result, Integer>(Result.class);

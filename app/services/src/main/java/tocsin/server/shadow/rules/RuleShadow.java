@@ -154,7 +154,9 @@ public final class RuleShadow {
             publish(Map.of(ROUND, new ComparisonEntry.Round(now, errors, List.of())));
             return;
         }
-        var warnings = new ArrayList<>(SetupCheck.warnings(pairs, groups, servers, config));
+        var warnings =
+                new ArrayList<>(
+                        SetupCheck.warnings(pairs, groups, servers, config, local.labelling()));
         if (pairs.size() > MAX_RULES) {
             warnings.add(
                     "Only the first "
@@ -287,6 +289,7 @@ public final class RuleShadow {
         var warnings =
                 new ArrayList<>(round.map(ComparisonEntry.Round::warnings).orElse(List.of()));
         SetupCheck.unattended(rules, query).ifPresent(warnings::addFirst);
+        SetupCheck.watchdogs(rules, query).ifPresent(warnings::add);
         round.map(last -> Duration.between(last.at(), loop.now()))
                 .filter(age -> age.compareTo(config.interval().multipliedBy(3).plus(OUTDATED)) > 0)
                 .ifPresent(age ->

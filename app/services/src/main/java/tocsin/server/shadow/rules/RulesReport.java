@@ -72,6 +72,45 @@ public record RulesReport(
         }
     }
 
+    /// The listed findings that have one reason.
+    ///
+    /// @param rules the number of their rules, of which the copies for several sources are one
+    /// @param rule the rule of the first finding
+    /// @param detail the text of the first finding
+    public record CauseCount(String reason, int rules, int findings, String rule, String detail) {}
+
+    /// Each reason once, with those that affect the most rules first.
+    public List<CauseCount> causes() {
+        record Found(String group, String rule, Cause cause) {}
+        var byReason = new EnumMap<Cause.Reason, List<Found>>(Cause.Reason.class);
+        for (Group group : groups) {
+            for (Rule rule : group.rules()) {
+                rule.findings().stream()
+                        .filter(each ->
+                                each.result() != Result.MATCHING
+                                        && each.cause().reason() != Cause.Reason.NONE)
+                        .forEach(each ->
+                                byReason.computeIfAbsent(
+                                                each.cause().reason(), _ -> new ArrayList<>())
+                                        .add(new Found(group.name(), rule.name(), each.cause())));
+            }
+        }
+        return byReason.values().stream()
+                .map(all ->
+                        new CauseCount(
+                                all.getFirst().cause().reason().label(),
+                                (int)
+                                        all.stream()
+                                                .map(each -> List.of(each.group(), each.rule()))
+                                                .distinct()
+                                                .count(),
+                                all.size(),
+                                all.getFirst().rule(),
+                                all.getFirst().cause().detail()))
+                .sorted(Comparator.comparingInt(CauseCount::rules).reversed())
+                .toList();
+    }
+
     /// The worst verdict of any group. Without a complete comparison it is at best undecided.
     public Verdict verdict() {
         Verdict best =

@@ -2,17 +2,25 @@ package tocsin.server.shadow.rules;
 
 import tocsin.config.ShadowRules;
 import tocsin.labels.Labels;
+import tocsin.promql.ast.Expr;
+import tocsin.relabel.RelabelRule;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.internal.group.SourceGroups;
+import tocsin.server.explain.Expressions;
 
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Checks the configuration of both sides for what would lose or repeat pages during the move.
 final class SetupCheck {
     private static final int MAX_NAMES = 5;
+    private static final String WATCHDOG_REMEDY =
+            "Leave the rule in the server, or use evaluation.per_source, or make sure that"
+                    + " TocsinSourceSilent pages.";
 
     private SetupCheck() {}
 
@@ -20,7 +28,8 @@ final class SetupCheck {
             List<RulePair> pairs,
             List<RuleGroupView> groups,
             List<Server> servers,
-            ShadowRules config) {
+            ShadowRules config,
+            Labelling local) {
         var warnings = new ArrayList<String>();
         for (ShadowRules.Selector selector : config.live()) {
             if (groups.stream()
@@ -33,10 +42,91 @@ final class SetupCheck {
             }
         }
         servers.forEach(server -> withoutSource(server, pairs).ifPresent(warnings::add));
+        servers.forEach(server -> alertRelabeling(server, local, config).ifPresent(warnings::add));
         if (pairs.isEmpty()) {
             warnings.add("Neither side has a rule group that shadow_rules.groups selects.");
         }
         return warnings;
+    }
+
+    /// A step may depend on the labels of series, so that no quiet rule shows its effect.
+    private static Optional<String> alertRelabeling(
+            Server server, Labelling local, ShadowRules config) {
+        var external = new HashSet<>(config.ignoredLabels());
+        external.addAll(server.labelling().external().toMap().keySet());
+        external.addAll(local.external().toMap().keySet());
+        return !server.showsConfig()
+                        || stepsBeyond(external, server.labelling())
+                                .equals(stepsBeyond(external, local))
+                ? Optional.empty()
+                : Optional.of(
+                        "The alert_relabel_configs of %s differ from those in tocsin.yml, so alerts may get other labels after the switch. Give both the same steps."
+                                .formatted(server.name()));
+    }
+
+    /// Leaves out the steps that only remove or rewrite external labels, such as a replica's.
+    private static List<RelabelRule> stepsBeyond(Set<String> external, Labelling side) {
+        return side.alertRelabeling().stream()
+                .filter(step ->
+                        step.terms().action() == RelabelRule.Action.LABELDROP
+                                ? external.stream()
+                                        .allMatch(name ->
+                                                step.apply(Labels.of(name, "any"))
+                                                        .orElseThrow()
+                                                        .has(name))
+                                : !external.contains(step.terms().result().target())
+                                        || !external.containsAll(step.terms().sources()))
+                .toList();
+    }
+
+    /// An alert that always fires ends with its server. In Tocsin it does so only under
+    /// `per_source`.
+    static Optional<Finding> watchdog(RulePair.Ours rule, Round round) {
+        if (!rule.name().alerting()
+                || !rule.source().isEmpty()
+                || !round.local().readsEmbeddedStore(rule.group().spec())
+                || Expressions.parse(rule.expression()).filter(SetupCheck::isConstant).isEmpty()
+                || rule.rule().alerts().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Finding.open(
+                        Finding.Subject.RULE,
+                        Labels.EMPTY,
+                        Finding.Result.UNDECIDED,
+                        new Cause(
+                                Cause.Reason.WATCHDOG,
+                                "It will keep firing in Tocsin when the server is dead. "
+                                        + WATCHDOG_REMEDY),
+                        round.now()));
+    }
+
+    private static boolean isConstant(Expr expr) {
+        return Expressions.selector(expr).isEmpty()
+                && !(expr instanceof Expr.Call call && call.arguments().isEmpty())
+                && Expressions.operands(expr).stream().allMatch(SetupCheck::isConstant);
+    }
+
+    /// Warns of the rules that [#watchdog] has found.
+    static Optional<String> watchdogs(Collection<ComparisonEntry.Rule> rules, RulesQuery query) {
+        List<String> found =
+                rules.stream()
+                        .filter(rule ->
+                                query.selects(rule.name())
+                                        && rule.findings().stream()
+                                                .anyMatch(each ->
+                                                        each.cause().reason()
+                                                                == Cause.Reason.WATCHDOG))
+                        .map(rule -> rule.name().rule())
+                        .sorted()
+                        .toList();
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        names(found)
+                                + " will keep firing in Tocsin when the server is dead, so no dead"
+                                + " man's switch will notice. "
+                                + WATCHDOG_REMEDY);
     }
 
     /// Warns of a server's groups that Tocsin evaluates only for other sources.
@@ -86,7 +176,16 @@ final class SetupCheck {
                         "Nothing notifies for alerting rules of these groups, because they are in"
                                 + " shadow mode and no server has the rules: "
                                 + names(groups)
-                                + ". Add them to shadow_rules.live.");
+                                + ". Add them to shadow_rules.live."
+                                + (rules.stream()
+                                                .anyMatch(rule ->
+                                                        groups.contains(rule.name().group())
+                                                                && !SourceGroups.sourceIn(
+                                                                                rule.name().file())
+                                                                        .isEmpty())
+                                        ? " If a file is not meant for every source, set only in"
+                                                + " its entry of per_source instead."
+                                        : ""));
     }
 
     static List<String> notes(

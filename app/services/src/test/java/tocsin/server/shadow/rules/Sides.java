@@ -180,7 +180,7 @@ final class Sides implements LocalRules {
     }
 
     List<String> warnings() {
-        return SetupCheck.warnings(pairs(), groups(), List.of(server()), config);
+        return SetupCheck.warnings(pairs(), groups(), List.of(server()), config, labelling);
     }
 
     List<String> notes() {
@@ -208,7 +208,9 @@ final class Sides implements LocalRules {
                                                 : Duration.ZERO,
                                         Duration.ZERO,
                                         Labels.of(rule.labels()),
-                                        Labels.EMPTY,
+                                        rule instanceof RuleSpec.Alerting alerting
+                                                ? Labels.of(alerting.annotations())
+                                                : Labels.EMPTY,
                                         true,
                                         "",
                                         List.copyOf(theirAlerts)))

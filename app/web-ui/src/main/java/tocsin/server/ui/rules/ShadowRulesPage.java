@@ -57,8 +57,13 @@ public final class ShadowRulesPage {
             List<Ago> compared,
             List<String> warnings,
             List<String> notes,
+            List<RulesReport.CauseCount> causes,
             List<GroupModel> groups,
-            boolean hasMore) {}
+            boolean hasMore) {
+        boolean hasCauses() {
+            return !causes.isEmpty();
+        }
+    }
 
     record GroupModel(
             String name,
@@ -148,6 +153,7 @@ public final class ShadowRulesPage {
                 ago(report.comparedAt()),
                 report.warnings(),
                 report.notes(),
+                report.causes(),
                 groups,
                 room < 0);
     }
