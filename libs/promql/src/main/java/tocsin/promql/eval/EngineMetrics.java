@@ -3,14 +3,15 @@ package tocsin.promql.eval;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
-import io.prometheus.metrics.core.metrics.Summary;
+import io.prometheus.metrics.core.metrics.SummaryWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.promql.internal.DurationSummary;
 
 import java.util.function.LongSupplier;
 
 /// The engine's metrics, with Prometheus's names where they exist.
 public final class EngineMetrics {
-    private static final double NANOS = 1e9;
 
     private final PrometheusRegistry registry;
     private final Gauge running;
@@ -21,7 +22,8 @@ public final class EngineMetrics {
     private final Counter read;
     private final Counter held;
     private final Counter shared;
-    private final Summary seconds;
+    private final DurationSummary queued = durations();
+    private final DurationSummary evaluating = durations();
 
     /// Registers the metrics.
     public EngineMetrics(PrometheusRegistry registry) {
@@ -49,18 +51,19 @@ public final class EngineMetrics {
                 counter(
                         "tocsin_promql_shared_results_total",
                         "Subexpression results reused from another rule of the group.");
-        seconds = seconds(registry);
-    }
-
-    private static Summary seconds(PrometheusRegistry registry) {
-        return Summary.builder()
+        SummaryWithCallback.builder()
                 .name("prometheus_engine_query_duration_seconds")
                 .help("Query duration by phase.")
                 .labelNames("slice")
-                .quantile(0.5)
-                .quantile(0.9)
-                .quantile(0.99)
+                .callback(scrape -> {
+                    queued.report(scrape, "queue_time");
+                    evaluating.report(scrape, "inner_eval");
+                })
                 .register(registry);
+    }
+
+    private static DurationSummary durations() {
+        return new DurationSummary(System::nanoTime, 0.5, 0.9, 0.99);
     }
 
     private Gauge gauge(String name, String help) {
@@ -107,8 +110,8 @@ public final class EngineMetrics {
     }
 
     void evaluated(long queuedNanos, long nanos, Result.Stats stats) {
-        seconds.labelValues("queue_time").observe(queuedNanos / NANOS);
-        seconds.labelValues("inner_eval").observe(nanos / NANOS);
+        queued.observe(queuedNanos);
+        evaluating.observe(nanos);
         looked.inc(stats.queryableSamples());
         read.inc(stats.samplesRead());
         held.inc(stats.peakSamples());

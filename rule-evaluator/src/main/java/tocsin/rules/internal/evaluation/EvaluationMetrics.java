@@ -3,15 +3,17 @@ package tocsin.rules.internal.evaluation;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.core.metrics.Summary;
+import io.prometheus.metrics.core.metrics.SummaryWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.promql.internal.DurationSummary;
 import tocsin.rules.LateData;
 import tocsin.rules.internal.group.Rule;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /// The metrics of rule evaluations, with Prometheus's names where it has an equivalent.
 public final class EvaluationMetrics {
@@ -21,6 +23,7 @@ public final class EvaluationMetrics {
     };
 
     private final PrometheusRegistry registry;
+    private final LongSupplier nanos;
     private final Counter iterations;
     private final Counter missed;
     private final Counter caughtUp;
@@ -45,12 +48,13 @@ public final class EvaluationMetrics {
     private final Counter missedIncidents;
     private final Counter moved;
     private final Counter takenOver;
-    private final Summary ruleDuration;
-    private final Summary groupDuration;
+    private final DurationSummary ruleDuration;
+    private final DurationSummary groupDuration;
     private final Histogram ruleDurations;
     private final Histogram groupDurations;
 
-    EvaluationMetrics(PrometheusRegistry registry) {
+    EvaluationMetrics(PrometheusRegistry registry, LongSupplier nanos) {
+        this.nanos = nanos;
         this.registry = registry;
         iterations =
                 group("iterations_total", "Scheduled group evaluations, including missed ones.");
@@ -177,16 +181,14 @@ public final class EvaluationMetrics {
         return Gauge.builder().name(name).help(help).labelNames(GROUP).register(registry);
     }
 
-    private Summary summary(String name, String help) {
-        return Summary.builder()
+    private DurationSummary summary(String name, String help) {
+        var summary = new DurationSummary(nanos, 0.01, 0.05, 0.5, 0.9, 0.99);
+        SummaryWithCallback.builder()
                 .name(name)
                 .help(help)
-                .quantile(0.01)
-                .quantile(0.05)
-                .quantile(0.5)
-                .quantile(0.9)
-                .quantile(0.99)
+                .callback(summary::report)
                 .register(registry);
+        return summary;
     }
 
     private Histogram histogram(String name, String help) {
@@ -260,7 +262,7 @@ public final class EvaluationMetrics {
     void groupEvaluated(String group, Duration took, Instant at) {
         lastDuration.labelValues(group).set(seconds(took));
         lastEvaluation.labelValues(group).set(at.toEpochMilli() / 1e3);
-        groupDuration.observe(seconds(took));
+        groupDuration.observe(took.toNanos());
         groupDurations.observe(seconds(took));
     }
 
@@ -322,7 +324,7 @@ public final class EvaluationMetrics {
     }
 
     void ruleTook(Duration took) {
-        ruleDuration.observe(seconds(took));
+        ruleDuration.observe(took.toNanos());
         ruleDurations.observe(seconds(took));
     }
 

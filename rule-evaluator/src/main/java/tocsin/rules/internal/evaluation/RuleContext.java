@@ -42,6 +42,7 @@ import java.util.concurrent.Executor;
 public record RuleContext(
         EventLoop loop,
         Executor io,
+        RuleTasks tasks,
         String self,
         CurrentSettings config,
         RuleTiming timing,
@@ -76,6 +77,7 @@ public record RuleContext(
         return new RuleContext(
                 loop,
                 around.io(),
+                new RuleTasks(loop, around.io()),
                 around.ownership().self(),
                 config,
                 RuleTiming.DEFAULT,
@@ -94,7 +96,7 @@ public record RuleContext(
                 new Permits(config),
                 new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
                 memory,
-                new EvaluationMetrics(around.metrics().registry()));
+                new EvaluationMetrics(around.metrics().registry(), loop::monotonicNanos));
     }
 
     /// A group with the current settings and storages.

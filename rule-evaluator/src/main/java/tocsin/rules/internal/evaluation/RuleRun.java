@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// One evaluation of one rule. The query and the write run off the rules loop; state changes happen
 /// on it.
@@ -117,15 +118,17 @@ final class RuleRun {
 
     private void query(Optional<String> share, Runnable finished, Executor inTurn) {
         var query = new RuleQuery(group, rule, tick, context, late, memory);
-        context.io()
-                .execute(() -> {
-                    RuleQuery.Outcome outcome = CpuShares.run(share, () -> run(query));
-                    context.loop()
-                            .surely(() -> {
-                                finished.run();
-                                inTurn.execute(() -> apply(outcome));
-                            });
-                });
+        offLoop(() -> {
+            RuleQuery.Outcome outcome = CpuShares.run(share, () -> run(query));
+            return () -> {
+                finished.run();
+                inTurn.execute(() -> apply(outcome));
+            };
+        });
+    }
+
+    private void offLoop(Supplier<Runnable> step) {
+        context.tasks().run(rule.origin().series().isPresent(), step);
     }
 
     private RuleQuery.Outcome run(RuleQuery query) {
@@ -224,11 +227,10 @@ final class RuleRun {
             context.loop().execute(() -> written(live, List.of()));
             return;
         }
-        context.io()
-                .execute(() -> {
-                    List<Refused> refused = append(batch);
-                    context.loop().execute(() -> written(live, refused));
-                });
+        offLoop(() -> {
+            List<Refused> refused = append(batch);
+            return () -> written(live, refused);
+        });
     }
 
     private SampleSink results() {
