@@ -20,6 +20,9 @@ public final class RuleGroupSchema implements MapSchema<String, RuleGroupMark> {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final int VERSION = 1;
 
+    /// The size of one rule or evaluation in a mark.
+    private static final int USUAL_BYTES = 48;
+
     @Override
     public String name() {
         return "rule-groups";
@@ -60,7 +63,9 @@ public final class RuleGroupSchema implements MapSchema<String, RuleGroupMark> {
     }
 
     private static byte[] encode(RuleGroupMark mark) {
-        var out = new FieldWriter(VERSION);
+        var out =
+                new FieldWriter(
+                        VERSION, USUAL_BYTES * (1 + mark.rules().size() + mark.ticks().size()));
         out.instant(mark.slot()).number(mark.took().toNanos()).number(mark.rules().size());
         for (RuleMark rule : mark.rules()) {
             out.fixed(rule.id()).number(number(rule.health())).text(rule.error());

@@ -191,7 +191,9 @@ final class RuleRun {
                         result.inputs(),
                         late);
         AlertingRules.Outcome outcome = context.alerting().apply(evaluation, result.alerts());
-        context.send(List.of(outcome.toSend()));
+        if (!outcome.toSend().isEmpty()) {
+            context.send(List.of(outcome.toSend()));
+        }
         rule.state().lateData(result.inputs().summary().filter(_ -> context.stored().holds(rule)));
         if (outcome.fires()) {
             rule.state().fired(tick.slot());

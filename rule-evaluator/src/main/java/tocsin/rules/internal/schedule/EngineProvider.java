@@ -52,6 +52,7 @@ public final class EngineProvider implements RuleEngine {
         var groups = new ArrayList<Manual>();
         for (RuleGroupSpec spec : specs) {
             RuleGroup group = context.group(spec, Rule.compile(spec, around.expressions()), false);
+            context.metrics().groupStarted(group.key(), group.interval(), group.rules().size());
             groups.add(
                     new ManualGroup(new GroupEvaluator(group, context, LateSamples.NONE), context));
         }

@@ -97,6 +97,15 @@ public final class AlertBatch {
         return shadow;
     }
 
+    /// Whether it has nothing to send, as after most evaluations.
+    public boolean isEmpty() {
+        return current.isEmpty()
+                && ended.isEmpty()
+                && held.isEmpty()
+                && rewound.isEmpty()
+                && missed() == 0;
+    }
+
     /// The number of incidents that had ended without being sent.
     public int missed() {
         return missed.size() + overtaken.size();
