@@ -16,12 +16,16 @@ import java.util.Optional;
 public record SourceTimeout(Optional<Duration> configured) {
     public static final SourceTimeout DEFAULT = new SourceTimeout(Optional.empty());
 
-    /// Outlasts a restart of Prometheus, and a failover in an HA pair.
+    /// Outlasts a failover in an HA pair.
     private static final Duration SHORTEST = Duration.ofSeconds(90);
 
     /// Rules see a series as absent after five minutes, and the alert must be there to inhibit
     /// them.
     private static final Duration BEFORE_ABSENCE = Duration.ofSeconds(270);
+
+    /// A restart of Prometheus. It can begin an interval after one scrape, and end one before the
+    /// next.
+    private static final Duration RESTART = Duration.ofMinutes(1);
 
     private static final Duration DELIVERY = Duration.ofSeconds(30);
     private static final Duration FIRST_SAMPLE = Duration.ofMinutes(2).plus(DELIVERY);
@@ -58,7 +62,8 @@ public record SourceTimeout(Optional<Duration> configured) {
         return configured.orElse(FIRST_SAMPLE);
     }
 
-    /// Three intervals. It is less if that comes before absence, and still allows a missed scrape.
+    /// Three intervals, or two and a restart. It is less if that comes before absence, and still
+    /// allows a missed scrape.
     ///
     /// @param interval empty if no series has two samples
     public Duration of(Optional<Duration> interval) {
@@ -69,7 +74,10 @@ public record SourceTimeout(Optional<Duration> configured) {
         Duration longest =
                 Collections.max(List.of(BEFORE_ABSENCE, interval.multipliedBy(2).plus(DELIVERY)));
         return Duration.ofMillis(
-                Math.clamp(3 * interval.toMillis(), SHORTEST.toMillis(), longest.toMillis()));
+                Math.clamp(
+                        2 * interval.toMillis() + Math.max(interval.toMillis(), RESTART.toMillis()),
+                        SHORTEST.toMillis(),
+                        longest.toMillis()));
     }
 
     /// For how long a source is at least quiet before its `Watchdog` ends.

@@ -287,4 +287,15 @@ final class SilentSourcesTest {
         pass(420);
         assertThat(news()).containsExactly("-" + SILENT + " dead");
     }
+
+    @Test
+    void aRestartThatCostsTwoScrapesOfThirtySecondsIsNoSilence() {
+        intervals.put(up("eu"), 30);
+        start(1, perSource(""));
+        intervals.clear();
+        pass(75);
+        intervals.put(up("eu"), 15);
+        pass(60);
+        assertThat(news()).containsExactly("+Watchdog eu");
+    }
 }

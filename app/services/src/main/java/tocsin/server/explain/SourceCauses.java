@@ -76,7 +76,7 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
         Labels value = example.retain(entry.labels());
         String text =
                 !input.isEmpty() && value.size() < entry.labels().size()
-                        ? "the series %s belongs to no source, because it lacks a label of evaluation.per_source (%s). Add that to the external_labels of its sender"
+                        ? "the series %s belongs to no source, because it lacks a label of evaluation.per_source (%s). Add that to the external_labels of its sender, or correct the setting"
                                 .formatted(example, String.join(", ", entry.labels()))
                         : whyNoSource(value, entry);
         return Optional.of(new Cause(Reason.NOT_EVALUATED, text));
@@ -149,7 +149,11 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
                         .map(each -> new Cause(Reason.SOURCE_SILENT, "The " + silence(each)));
         Stream<Cause> problems =
                 report.problems().stream()
-                        .filter(each -> LiveData.mayMatch(matchers, each.example()))
+                        .filter(each ->
+                                matchers.stream()
+                                        .allMatch(matcher ->
+                                                matcher.name().equals(Labels.ALERT_NAME)
+                                                        || matcher.matches(each.example())))
                         .filter(_ ->
                                 rules.stream()
                                         .anyMatch(rule ->

@@ -34,7 +34,7 @@ final class SourceActivity implements AutoCloseable {
     static final Matcher UP = Matcher.equal(Labels.METRIC_NAME, "up");
 
     private static final String OWN_JOB = "tocsin";
-    private static final int MAX_WITNESSES = 20;
+    private static final int MAX_WITNESSES = 8;
     private static final long INTERVAL_WINDOW = Duration.ofHours(3).toMillis();
 
     /// The gaps between a series' last samples whose median is its interval.
@@ -48,8 +48,9 @@ final class SourceActivity implements AutoCloseable {
     private final SeriesSource.Selector up;
     private final SampleBuffer buffer = new SampleBuffer();
 
-    /// Some series that went on without `up`.
-    private List<Series> witnesses = List.of();
+    /// Some series that went on without `up`. They are selected again, because compaction moves
+    /// them.
+    private List<SeriesSource.Selector> witnesses = List.of();
 
     private OptionalLong newest = OptionalLong.empty();
     private Optional<Duration> delay = Optional.empty();
@@ -105,9 +106,9 @@ final class SourceActivity implements AutoCloseable {
         long ofUp = newestOf(ups(from, now), from, now);
         if (ofUp > from) {
             hasUp = true;
-            witnesses = List.of();
+            follow(List.of());
         }
-        long found = Math.max(ofUp, newestOf(witnesses, after(now), now));
+        long found = Math.max(ofUp, newestOf(witnessed(after(now), now), after(now), now));
         if (found > after(now)) {
             if (newest.isPresent()) {
                 delay = Optional.of(Duration.ofMillis(now - found));
@@ -138,10 +139,23 @@ final class SourceActivity implements AutoCloseable {
             }
         }
         if (!freshest.isEmpty()) {
-            witnesses = freshest.stream().map(Map.Entry::getValue).toList();
+            follow(freshest.stream().map(each -> each.getValue().labels()).toList());
             newest = freshest.stream().mapToLong(Map.Entry::getKey).max();
             heardAt = Math.max(heardAt, newest.orElseThrow());
         }
+    }
+
+    private void follow(List<Labels> series) {
+        witnesses.forEach(SeriesSource.Selector::close);
+        witnesses = series.stream().map(SourceSeries::matchersOf).map(store::prepare).toList();
+    }
+
+    private List<Series> witnessed(long from, long to) throws SourceException {
+        var all = new ArrayList<Series>();
+        for (SeriesSource.Selector witness : witnesses) {
+            all.addAll(witness.select(from, to).series());
+        }
+        return all;
     }
 
     private long after(long now) {
@@ -168,7 +182,7 @@ final class SourceActivity implements AutoCloseable {
         if (newest.isPresent() && !newest.equals(intervalAsOf)) {
             long end = newest.getAsLong();
             var all = new ArrayList<>(ups(end - INTERVAL_WINDOW, end));
-            all.addAll(witnesses);
+            all.addAll(witnessed(end - INTERVAL_WINDOW, end));
             var lasting = LongStream.builder();
             var ended = LongStream.builder();
             for (Series series : all) {
@@ -222,5 +236,6 @@ final class SourceActivity implements AutoCloseable {
     @Override
     public void close() {
         up.close();
+        follow(List.of());
     }
 }
