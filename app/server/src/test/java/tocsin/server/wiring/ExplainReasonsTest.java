@@ -186,7 +186,7 @@ class ExplainReasonsTest {
                 "/api/v2/alerts",
                 "[{'labels': {'alertname': 'Cut', 'i': 'a'}}, {'labels': {'alertname': 'Cut', 'i':"
                         + " 'b'}}]");
-        alert("'alertname': 'Huge'", ", 'annotations': {'a': '" + "x".repeat(70_000) + "'}");
+        alert("'alertname': 'Huge', 'a': '" + "x".repeat(70_000) + "'", "");
         alert(
                 "'alertname': 'Backwards', 'x': '<b>'",
                 ", 'startsAt': '2020-01-02T00:00:00Z', 'endsAt': '2020-01-01T00:00:00Z'");
