@@ -60,11 +60,21 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
             return new Delivered(created.receiverData(), "created " + created.key());
         }
         Issue issue = issues.getFirst();
-        write("PUT", issue.path(), fields.build(label, true), render);
         Transitions transitions = settings.transitions();
-        if (notification.isFiring() && issue.done()) {
+        boolean reopens = notification.isFiring() && issue.done();
+        boolean resolves = !notification.isFiring() && !transitions.resolve().isEmpty();
+        try {
+            write("PUT", issue.path(), fields.build(label, true), render);
+        } catch (AttemptFailedException e) {
+            // A workflow can forbid edits, as of closed issues, and still allow the transition.
+            if (!(reopens || resolves) || !(e.delivery() instanceof Refused(_, String cause))) {
+                throw e;
+            }
+            render.report(Cause.INVALID_CONTENT, "the issue's text was not updated: " + cause);
+        }
+        if (reopens) {
             transition(issue, transitions.reopen());
-        } else if (!notification.isFiring() && !transitions.resolve().isEmpty()) {
+        } else if (resolves) {
             // A creation that timed out, and was repeated, can have left a second issue.
             for (Issue open : issues) {
                 transition(open, transitions.resolve());

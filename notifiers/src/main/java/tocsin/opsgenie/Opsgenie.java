@@ -126,8 +126,16 @@ record Opsgenie(
                                 "PUT",
                                 path(notification, field.getKey()),
                                 new JsonObject().some(field.getKey(), field.getValue()).bytes());
-                if (!response.isSuccess()) {
-                    return Answers.judge(response);
+                // The alert exists by now, and must be closed whatever becomes of its text.
+                switch (Answers.judge(response)) {
+                    case Delivered _ -> {}
+                    case Refused(_, String cause) ->
+                            render.report(
+                                    Cause.INVALID_CONTENT,
+                                    "the " + field.getKey() + " was not updated: " + cause);
+                    case TryLater(var pause, var reason, String cause, _) -> {
+                        return new TryLater(pause, reason, cause, true);
+                    }
                 }
             }
         }

@@ -76,6 +76,22 @@ final class JiraTest {
     }
 
     @Test
+    void anIssueThatCannotBeEditedIsStillReopened() throws InterruptedException {
+        try (var sink =
+                new Sink(
+                        found("done"),
+                        Sink.json(400, "{}"),
+                        Sink.json(200, "{\"transitions\":[{\"id\":\"5\",\"name\":\"Reopen\"}]}"),
+                        Sink.reply(204, "", ""))) {
+            Notifier notifier = notifier(sink.url());
+            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOf(Delivered.class);
+            assertThat(sink.requests().getLast().body()).contains("transition");
+            assertThat(Fixtures.degradations(notifier)).contains("not updated");
+        }
+    }
+
+    @Test
     void anIssueIsUpdatedAndResolved() throws InterruptedException {
         try (var sink =
                 new Sink(

@@ -9,6 +9,7 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.notify.Delivery;
+import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Notifier;
 
 import java.util.Map;
@@ -95,6 +96,22 @@ final class OpsgenieTest {
                             "PUT /v2/alerts/" + HASH + "/description?identifierType=alias");
             assertThat(sink.requests())
                     .allMatch(each -> each.header("Authorization").equals("GenieKey k"));
+        }
+    }
+
+    @Test
+    void aCreatedAlertCountsAsSentIfItsUpdateIsRefused() throws InterruptedException {
+        try (var sink = new Sink(success(), Sink.json(403, "{}"), Sink.json(403, "{}"))) {
+            Notifier notifier =
+                    Fixtures.read(
+                            new OpsgenieKind(),
+                            Map.of(),
+                            "{api_url: '"
+                                    + sink.url()
+                                    + "', api_key: secret-token, update_alerts: true}");
+            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOf(Delivered.class);
+            assertThat(Fixtures.degradations(notifier)).contains("the message was not updated");
         }
     }
 
