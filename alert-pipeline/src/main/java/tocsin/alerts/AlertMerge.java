@@ -1,8 +1,10 @@
 package tocsin.alerts;
 
 import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
 import tocsin.replica.Replication;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -64,6 +66,14 @@ public final class AlertMerge {
         return known.isResolved(known.updatedAt())
                 && posted.startsAt().isAfter(known.startsAt())
                 && !isNewOccurrence(known, posted);
+    }
+
+    /// Whether other members' versions of `known` could still be firing once `posted` has passed
+    /// its retention. The alert would then return at the next start.
+    static boolean endsMuchSooner(Alert known, Alert posted) {
+        return Duration.between(Instants.later(posted.endsAt(), posted.updatedAt()), known.endsAt())
+                        .toHours()
+                > 0;
     }
 
     /// Makes a posted alert newer than the known version, even if a member with a fast clock

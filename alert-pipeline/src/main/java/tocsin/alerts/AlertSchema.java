@@ -81,6 +81,11 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
     }
 
     @Override
+    public Duration longestAbsence() {
+        return Duration.ofHours(1);
+    }
+
+    @Override
     public Instant expiresAt(AlertKey key, Alert value) {
         Instant received = value.updatedAt();
         Instant end = value.endsAt();

@@ -259,7 +259,9 @@ public final class AlertStore {
                 before == null
                         ? posted
                         : AlertMerge.onto(before.alert(), withinMemory(before, posted));
-        if (before != null && AlertMerge.isBackdatedOccurrence(before.alert(), merged)) {
+        if (before != null
+                && (AlertMerge.isBackdatedOccurrence(before.alert(), merged)
+                        || AlertMerge.endsMuchSooner(before.alert(), merged))) {
             replaceOthers(before, merged, writes);
         }
         writes.put(new AlertKey(posted.labels().fingerprintBits(), self), merged);

@@ -8,6 +8,7 @@ import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +47,11 @@ public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
 
     private static LogEntry greater(LogEntry a, LogEntry b) {
         return Arrays.compareUnsigned(Values.bytes(a), Values.bytes(b)) >= 0 ? a : b;
+    }
+
+    @Override
+    public Duration longestAbsence() {
+        return Duration.ofHours(1);
     }
 
     @Override

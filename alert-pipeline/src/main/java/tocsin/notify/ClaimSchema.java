@@ -57,6 +57,11 @@ public final class ClaimSchema implements MapSchema<LogKey, Claim> {
     }
 
     @Override
+    public boolean outlastsAbsence() {
+        return false;
+    }
+
+    @Override
     public Instant expiresAt(LogKey key, Claim value) {
         return value.until().plus(GRACE);
     }

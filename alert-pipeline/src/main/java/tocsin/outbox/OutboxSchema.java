@@ -44,6 +44,11 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
     }
 
     @Override
+    public Duration longestAbsence() {
+        return KEEP_SETTLED;
+    }
+
+    @Override
     public Instant expiresAt(LogKey key, Letter entry) {
         boolean settled = entry.state() == State.SETTLED;
         return entry.lastAt().plus(settled ? KEEP_SETTLED : KEEP_OPEN);

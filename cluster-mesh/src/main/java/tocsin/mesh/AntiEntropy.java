@@ -93,6 +93,9 @@ final class AntiEntropy<K, V> {
             return false;
         }
         note(from, theirs.authority());
+        if (theirs.authority()) {
+            store.expireWithPeer(theirs.horizon());
+        }
         if (theirs.count() == 0) {
             queue.stateReceived();
         }

@@ -65,6 +65,15 @@ final class ExpiryWatermark {
         return minute != before;
     }
 
+    /// Skips to a minute that two clocks have reached, and returns whether that was a jump.
+    boolean confirm(long reached, long nowNanos) {
+        boolean jumps = reached > minute + MAX_STEP_MINUTES;
+        if (jumps) {
+            move(reached, nowNanos);
+        }
+        return jumps;
+    }
+
     private void move(long to, long nowNanos) {
         if (to != minute) {
             minute = to;

@@ -60,6 +60,11 @@ public final class Mesh implements Replication, AutoCloseable {
     }
 
     @Override
+    public boolean isFirstStart() {
+        return logs.lastAlive() == 0;
+    }
+
+    @Override
     public <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {
         try {
             var shared =

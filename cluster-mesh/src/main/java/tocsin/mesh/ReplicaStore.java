@@ -76,7 +76,8 @@ final class ReplicaStore<K, V> {
         var recovery = new Recovery<>(schema, this::recover);
         log.recover(recovery);
         recovery.finish();
-        if (newest > 0) {
+        // A map of short-lived entries is often empty, and that is as much a state as any other.
+        if (newest > 0 || schema.longestAbsence().compareTo(Replication.LONGEST_ABSENCE) < 0) {
             // In a quiet map the newest write may be days old though the member ran a minute ago.
             newest = Math.max(newest, Math.min(with.lastAlive(), loop.now().toEpochMilli()));
         }
@@ -86,13 +87,13 @@ final class ReplicaStore<K, V> {
     }
 
     /// If the newest write is very old, the clock may be wrong. Expiry then starts from that write,
-    /// so that not everything is lost.
+    /// so that not everything is lost, and old alerts can still be resolved.
     private long firstHorizon() {
         long wall = ExpiryWatermark.minuteOf(loop.now());
-        return wasAway() ? newest / 60_000 : wall;
+        return wasAway() && schema.outlastsAbsence() ? newest / 60_000 : wall;
     }
 
-    /// When this member last ran, in epoch milliseconds; 0 if the log is empty.
+    /// When this member last ran, in epoch milliseconds; 0 if it has no state of this map.
     long newest() {
         return newest;
     }
@@ -101,7 +102,7 @@ final class ReplicaStore<K, V> {
     /// longer remember.
     boolean wasAway() {
         return newest > 0
-                && loop.now().toEpochMilli() - newest > Replication.LONGEST_ABSENCE.toMillis();
+                && loop.now().toEpochMilli() - newest > schema.longestAbsence().toMillis();
     }
 
     private void recover(Recovery.Found<K, V> found) {
@@ -380,9 +381,20 @@ final class ReplicaStore<K, V> {
 
     /// Removes expired entries, once a minute.
     private void forget() {
-        if (!horizon.advance(loop.now(), loop.monotonicNanos())) {
-            return;
+        if (horizon.advance(loop.now(), loop.monotonicNanos())) {
+            removeExpired();
         }
+    }
+
+    /// Expires what a peer that kept running has expired, as far as this member's clock agrees.
+    void expireWithPeer(long minute) {
+        if (horizon.confirm(
+                Math.min(minute, ExpiryWatermark.minuteOf(loop.now())), loop.monotonicNanos())) {
+            removeExpired();
+        }
+    }
+
+    private void removeExpired() {
         for (StoredEntry<K, V> stored : contents.over(horizon.minute())) {
             if (removed(stored)) {
                 notifyListeners(stored.key(), Optional.of(stored.value()), Optional.empty());

@@ -61,6 +61,11 @@ public final class BacklogSchema implements MapSchema<BacklogEntry.Key, BacklogE
     }
 
     @Override
+    public boolean outlastsAbsence() {
+        return false;
+    }
+
+    @Override
     public Instant expiresAt(BacklogEntry.Key key, BacklogEntry entry) {
         return entry.since().plus(retention);
     }

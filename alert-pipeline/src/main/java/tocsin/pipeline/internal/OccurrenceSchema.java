@@ -56,6 +56,11 @@ public final class OccurrenceSchema
     }
 
     @Override
+    public boolean outlastsAbsence() {
+        return false;
+    }
+
+    @Override
     public Instant expiresAt(Fingerprint key, Occurrences value) {
         return value.writtenAt().plus(retention);
     }

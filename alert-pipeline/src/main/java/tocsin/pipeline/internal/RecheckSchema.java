@@ -49,6 +49,11 @@ public final class RecheckSchema implements MapSchema<AlertKey, Recheck>, Codec<
     }
 
     @Override
+    public boolean outlastsAbsence() {
+        return false;
+    }
+
+    @Override
     public Instant expiresAt(AlertKey key, Recheck value) {
         return value.writtenAt().plus(value.isPending() ? retention : DONE_RETENTION);
     }

@@ -52,6 +52,11 @@ public final class ReceiptSchema implements MapSchema<String, Receipt>, Codec<Re
     }
 
     @Override
+    public boolean outlastsAbsence() {
+        return false;
+    }
+
+    @Override
     public Instant expiresAt(String key, Receipt receipt) {
         return receipt.at().plus(RETENTION);
     }

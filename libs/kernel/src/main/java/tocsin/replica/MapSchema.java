@@ -1,5 +1,6 @@
 package tocsin.replica;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /// The encoding, merge function and retention of a replicated map.
@@ -30,6 +31,18 @@ public interface MapSchema<K, V> {
 
     /// The wall time from which an entry may be removed; `Instant.MAX` for never.
     Instant expiresAt(K key, V value);
+
+    /// How long a member may be away and still hand its entries to peers that kept running. It must
+    /// not exceed the time for which the map remembers that an entry has ended.
+    default Duration longestAbsence() {
+        return Replication.LONGEST_ABSENCE;
+    }
+
+    /// Whether entries that expired during a longer absence are kept for an hour, in case the clock
+    /// is wrong. Entries that stand for work to do must not be.
+    default boolean outlastsAbsence() {
+        return true;
+    }
 
     /// Whether notifications wait until this map is in sync with peers. A new map must return
     /// false, because older members never sync it.

@@ -15,6 +15,11 @@ public interface Replication {
     /// long, so that a returning member cannot undo them.
     Duration LONGEST_ABSENCE = Duration.ofDays(5);
 
+    /// Whether no process has run on this storage before, as after a restore.
+    default boolean isFirstStart() {
+        return false;
+    }
+
     /// Opens a map and recovers it from disk. Call it once for each schema.
     <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner);
 }
