@@ -10,6 +10,7 @@ import tocsin.replica.WriteResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ public final class NotificationLog {
     private final IntConsumer onDropped;
     private final List<BiConsumer<LogKey, LogEntry>> listeners = new ArrayList<>();
 
+    /// The entries with concurrent versions. Callers ask for an entry once for each of its alerts.
+    private final Map<LogKey, LogEntry> combined = new HashMap<>();
+
     /// Creates a log that keeps entries for `retention`, and longer while they have unresolved
     /// alerts.
     public NotificationLog(
@@ -57,6 +61,7 @@ public final class NotificationLog {
         this.map = map;
         this.loop = loop;
         this.retention = retention;
+        map.watch((key, _, _) -> combined.remove(key));
         map.watch((key, before, after) ->
                 after.map(SharedEntry::together)
                         .filter(entry ->
@@ -73,7 +78,11 @@ public final class NotificationLog {
 
     /// The last notification, unless it has expired.
     public Optional<LogEntry> last(LogKey key) {
-        return map.get(key).map(SharedEntry::together);
+        return map.get(key)
+                .map(entry ->
+                        entry.beside().isEmpty()
+                                ? entry.latest()
+                                : combined.computeIfAbsent(key, _ -> entry.together()));
     }
 
     /// The logical time of the last write.

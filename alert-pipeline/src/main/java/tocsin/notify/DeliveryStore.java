@@ -59,6 +59,12 @@ record DeliveryStore(
         return log.basis(key, kept).of(this::isKnown, loop.now().minus(alertRetention));
     }
 
+    /// Whether a [#snapshot] has an alert as open, in constant time.
+    boolean isOpen(LogKey key, Fingerprint alert) {
+        return log.last(key).filter(last -> last.awaits(alert)).isPresent()
+                || leases.inDoubt(key).contains(alert);
+    }
+
     /// Whether a notification or a resolution is outstanding.
     boolean isOutstanding(LogKey key) {
         return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();

@@ -2,7 +2,6 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.nflog.Basis;
 import tocsin.nflog.InheritedLog;
 import tocsin.nflog.LogKey;
 import tocsin.routing.Route;
@@ -54,9 +53,7 @@ final class TenantGroups {
     }
 
     private boolean hasNotified(LogKey key, Alert alert) {
-        Basis known = store.snapshot(key);
-        return known.inDoubt().contains(alert.fingerprint())
-                || known.last().filter(last -> last.awaits(alert.fingerprint())).isPresent()
+        return store.isOpen(key, alert.fingerprint())
                 || inherited
                         .last(key, List.of(alert))
                         .filter(sent -> sent.awaits(alert.fingerprint()))
