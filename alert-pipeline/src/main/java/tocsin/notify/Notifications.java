@@ -36,7 +36,9 @@ import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.ReceiptFollower;
 import tocsin.receipt.internal.Replies;
+import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -82,6 +84,7 @@ public final class Notifications {
     private Function<Alert, Instant> resolutionHold = _ -> Instant.MIN;
     private InheritedLog inherited = (_, _) -> Optional.empty();
     private Optional<ReceiptPoller> poller = Optional.empty();
+    private Optional<DeferredRetries> deferred = Optional.empty();
     private boolean shuttingDown;
 
     /// The configuration, which a reload replaces.
@@ -158,7 +161,10 @@ public final class Notifications {
                         metrics,
                         parts.letters().metrics(),
                         (place, ticket, sent, at) ->
-                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)));
+                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)),
+                        (key, sent, recipients) ->
+                                deferred.map(retries -> retries.delivered(key, sent, recipients))
+                                        .orElse(false));
         this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
@@ -242,9 +248,26 @@ public final class Notifications {
                         store.escalations().refused(new IncidentKey(group, route.receiver())));
     }
 
+    /// Retries the recipients that a server defers from now on, and keeps them in this map.
+    public void retryDeferred(
+            Replication replication,
+            MapSchema<LogKey, Notification> schema,
+            PrometheusRegistry registry) {
+        deferred =
+                Optional.of(
+                        new DeferredRetries(
+                                replication.open(schema, loop),
+                                sent -> schema.values().encode(sent).length,
+                                loop,
+                                peers,
+                                (key, sent, done) -> sender.retry(targets.find(key), sent, done),
+                                registry));
+    }
+
     /// Starts to deliver what is outstanding for groups that no longer exist.
     public void open() {
         orphans.open();
+        deferred.ifPresent(DeferredRetries::open);
         poller.ifPresent(
                 found -> found.receipts().listen(receipt -> receiptChanged(found, receipt)));
     }
@@ -561,7 +584,7 @@ public final class Notifications {
         return Stream.concat(
                         targets.primaries(group, receiver).stream(),
                         targets.escalations(group, receiver).stream())
-                .anyMatch(target -> store.snapshot(target.key()).open().contains(alert));
+                .anyMatch(target -> store.isOpen(target.key(), alert));
     }
 
     /// The notification log.

@@ -6,9 +6,11 @@ import org.slf4j.LoggerFactory;
 import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogKey;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
+import tocsin.receipt.internal.DeferredRecipients;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
 
@@ -32,12 +34,21 @@ record Sender(
         Mailbox mailbox,
         NotifyMetrics metrics,
         OutboxMetrics outboxMetrics,
-        Tickets tickets) {
+        Tickets tickets,
+        Deferrals deferrals) {
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
+    private static final Delivery TOO_MANY_SENDS =
+            new Delivery.TryLater(
+                    Duration.ZERO, Delivery.Reason.OTHER, "too many concurrent sends");
 
     /// Takes the requests whose outcome will be known later.
     interface Tickets {
         void accepted(Place place, Ticket ticket, List<Notification> parts, Instant at);
+    }
+
+    /// Takes each delivered notification, and says whether its deferred recipients will be retried.
+    interface Deferrals {
+        boolean delivered(LogKey key, Notification sent, List<String> deferred);
     }
 
     /// One delivery's part of a request.
@@ -101,7 +112,10 @@ record Sender(
                                 finish(
                                         request,
                                         integration,
-                                        withoutTicket(request, result, now),
+                                        withoutDeferred(
+                                                request,
+                                                integration,
+                                                withoutTicket(request, result, now)),
                                         Duration.ofNanos(loop.monotonicNanos() - start)));
         try {
             threads.execute(() -> {
@@ -109,9 +123,44 @@ record Sender(
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
+            finish.accept(TOO_MANY_SENDS);
+        }
+    }
+
+    private Delivery withoutDeferred(SharedPermit request, Integration used, Delivery result) {
+        if (!(result instanceof Delivery.Delivered(var data, String reply))) {
+            return result;
+        }
+        List<String> deferred = DeferredRecipients.in(data);
+        boolean retried = false;
+        for (Part part : request.parts) {
+            Notification sent = part.notification();
+            retried |=
+                    deferrals.delivered(used.key(sent.groupKey(), sent.receiver()), sent, deferred);
+        }
+        return deferred.isEmpty()
+                ? result
+                : new Delivery.Delivered(
+                        DeferredRecipients.with(data, List.of()),
+                        retried ? reply + "; deferred recipients will be retried" : reply);
+    }
+
+    /// Sends to deferred recipients. The result says nothing about the destination's health.
+    void retry(
+            Optional<DeliveryTarget> target, Notification notification, Consumer<Delivery> done) {
+        Consumer<Delivery> finish = result -> loop.surely(() -> done.accept(result));
+        if (target.isEmpty()) {
             finish.accept(
-                    new Delivery.TryLater(
-                            Duration.ZERO, Delivery.Reason.OTHER, "too many concurrent sends"));
+                    new Delivery.Refused(Delivery.Reason.OTHER, "the integration was removed"));
+            return;
+        }
+        Integration integration = target.get().integration();
+        var part = new Part(notification, Map.of(), Optional.empty(), () -> integration, done);
+        try {
+            threads.execute(() ->
+                    finish.accept(call(integration.notifier(), List.of(part), notification.now())));
+        } catch (RejectedExecutionException _) {
+            finish.accept(TOO_MANY_SENDS);
         }
     }
 

@@ -58,6 +58,7 @@ import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
 import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.pipeline.internal.DeferredSchema;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.Holds;
@@ -231,6 +232,7 @@ public final class AlertPipeline {
                         new MutedResolutions(entries),
                         registry);
         dispatcher.beforeFlush(this::cacheMuting);
+        notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);
         notifications.holdResolutions(isolation::resolutionWaitsUntil);
         holds.onResumed(this::flushAsNew);

@@ -17,6 +17,7 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.receipt.internal.DeferredRecipients;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -27,17 +28,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Sends one mail for each notification. A rejected recipient does not stop the others, and a
-/// deferred one is retried alone.
+/// Sends one mail for each notification. A recipient that is rejected or deferred does not stop the
+/// others. The result names the [DeferredRecipients], whom the pipeline retries alone.
 final class Email implements Provider {
     private final EmailSettings settings;
     private final Network network;
-    private final PartialDeliveries partial;
 
     Email(EmailSettings settings, Network network) {
         this.settings = settings;
         this.network = network;
-        this.partial = new PartialDeliveries(network.rules().clock());
+    }
+
+    @Override
+    public String targetTemplate() {
+        return settings.to();
     }
 
     @Override
@@ -49,12 +53,15 @@ final class Email implements Provider {
     private Delivery send(Notification notification, Renderer render, boolean mayRenewToken)
             throws WordingException, IOException, InterruptedException {
         Mailbox from = sender(render);
-        String key = notification.idempotencyKey();
-        Set<String> seen = new HashSet<>(partial.delivered(key));
+        List<String> only = DeferredRecipients.in(notification.receiverData());
+        Set<String> seen = new HashSet<>();
         List<Mailbox> pending =
-                recipients(render).stream().filter(each -> seen.add(each.address())).toList();
+                recipients(render).stream()
+                        .filter(each -> only.isEmpty() || only.contains(each.address()))
+                        .filter(each -> seen.add(each.address()))
+                        .toList();
         if (pending.isEmpty()) {
-            return result(key, List.of(), "already delivered", render);
+            return new Refused(Reason.OTHER, "the deferred addresses are no longer recipients");
         }
         MailBody body = withLinks(MailBody.render(settings, render), notification);
         SmtpConnection connection = connection(from, pending);
@@ -71,7 +78,7 @@ final class Email implements Provider {
             List<Reply> replies =
                     connection.deliver(
                             headers, body, () -> withLinks(MailBody.summary(render), notification));
-            return result(key, replies, connection.getLastServerResponse().strip(), render);
+            return result(replies, connection.getLastServerResponse().strip(), render);
         } catch (SmtpLogin.UnusableException e) {
             return new Refused(Reason.AUTH_ERROR, String.valueOf(e.getMessage()));
         } catch (MessagingException e) {
@@ -125,9 +132,7 @@ final class Email implements Provider {
         return list;
     }
 
-    private Delivery result(String key, List<Reply> replies, String lastReply, Renderer render) {
-        Set<String> delivered = new HashSet<>(partial.delivered(key));
-        replies.stream().filter(Reply::accepted).forEach(reply -> delivered.add(reply.address()));
+    private Delivery result(List<Reply> replies, String lastReply, Renderer render) {
         String rejected =
                 replies.stream()
                         .filter(reply -> !reply.accepted())
@@ -137,15 +142,15 @@ final class Email implements Provider {
             render.report(Cause.REJECTED_RECIPIENT, rejected);
         }
         String error = "send to " + settings.server() + ": " + rejected;
-        if (replies.stream().anyMatch(Reply::deferred)
-                && (delivered.isEmpty() || partial.defer(key, delivered))) {
-            return new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error, !delivered.isEmpty());
+        List<String> deferred =
+                replies.stream().filter(Reply::deferred).map(Reply::address).toList();
+        if (replies.stream().noneMatch(Reply::accepted)) {
+            return deferred.isEmpty()
+                    ? new Refused(SmtpFailure.reason(replies.getFirst().code()), error)
+                    : new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error);
         }
-        if (delivered.isEmpty()) {
-            return new Refused(SmtpFailure.reason(replies.getFirst().code()), error);
-        }
-        partial.finish(key);
         return new Delivered(
-                Map.of(), rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
+                DeferredRecipients.with(Map.of(), deferred),
+                rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
     }
 }

@@ -13,6 +13,7 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.receipt.internal.DeferredRecipients;
 import tocsin.template.TemplateException;
 
 import java.io.BufferedReader;
@@ -156,13 +157,27 @@ final class StrictSmtpTest {
     void aRetryGoesOnlyToDeferredRecipients() throws Exception {
         start(false);
         Notifier notifier = notifier("to: gone@x.test, a@x.test, grey@x.test");
-        assertThat(notifier.send(ALERT))
-                .isInstanceOfSatisfying(
-                        TryLater.class, retry -> assertThat(retry.perhapsTaken()).isTrue());
+        Map<String, String> data = ((Delivered) notifier.send(ALERT)).receiverData();
+        assertThat(DeferredRecipients.in(data)).containsExactly("grey@x.test");
+        var retry =
+                new Notification(
+                        ALERT.groupKey(),
+                        ALERT.receiver(),
+                        ALERT.groupLabels(),
+                        ALERT.routeLabels(),
+                        ALERT.alerts(),
+                        ALERT.reason(),
+                        ALERT.now(),
+                        data,
+                        ALERT.idempotencyKey());
         assertThat(Json.object(output.readLine())).containsEntry("recipients", List.of("a@x.test"));
-        assertThat(deliver(notifier, ALERT)).containsEntry("recipients", List.of("grey@x.test"));
+        assertThat(deliver(notifier, retry)).containsEntry("recipients", List.of("grey@x.test"));
         assertThat(Fixtures.degradations(notifier))
-                .isEqualTo("rejected_recipient: gone@x.test: 550 unknown user");
+                .isEqualTo(
+                        "rejected_recipient: gone@x.test: 550 unknown user; grey@x.test: 451"
+                                + " greylisted");
+        assertThat(notifier("to: grey2@x.test").send(ALERT)).isInstanceOf(TryLater.class);
+        assertThat(notifier("to: '{{ .Status }}@x.test'").target(ALERT)).isEqualTo("firing@x.test");
         assertThat(notifier("to: gone@x.test").send(ALERT)).isInstanceOf(Refused.class);
     }
 

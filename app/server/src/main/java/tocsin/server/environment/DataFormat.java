@@ -21,6 +21,7 @@ import tocsin.oncall.internal.OverrideSchema;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.DeferredSchema;
 import tocsin.pipeline.internal.ExemptionSchema;
 import tocsin.pipeline.internal.HoldSchema;
 import tocsin.pipeline.internal.OccurrenceSchema;
@@ -74,6 +75,7 @@ public final class DataFormat {
                         new RecheckSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new ComparisonSchema(),
+                        new DeferredSchema(),
                         new DutySchema(),
                         new ElectionSchema(),
                         new GroupSchema(),
