@@ -42,6 +42,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private final GroupingRecorder joined;
     private final FlushQueue flushes;
     private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
+    private Predicate<Flush> admitted = _ -> true;
     private Route tree;
     private boolean open;
 
@@ -90,6 +91,11 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Sets work that a flush needs for each of its alerts, and that can be done in earlier tasks.
     public void beforeFlush(Consumer<Alert> work) {
         flushes.matchWith(work);
+    }
+
+    /// Sets a test without which a flush is skipped.
+    public void flushOnlyIf(Predicate<Flush> test) {
+        admitted = test;
     }
 
     /// Starts flushing. Overdue groups are flushed at once.
@@ -169,6 +175,18 @@ public final class Dispatcher implements AlertStore.Listener {
         place(alert, here, PreReloadState.NOTHING);
     }
 
+    /// A resolved alert stays in its groups until it is notified, unless it was recovered from a
+    /// volume that the peers have left behind.
+    @Override
+    public void forgotten(Tracked tracked) {
+        Alert alert = tracked.alert();
+        if (!open || !alert.isResolved(parts.loop().now())) {
+            for (Route route : tree.match(alert.labels())) {
+                route.possibleGroups(alert.labels()).forEach(labels -> leave(route, labels, alert));
+            }
+        }
+    }
+
     /// Reports alerts that were notified as firing. Those that have resolved return to their
     /// groups, which may have dropped them.
     public void saidToFire(Set<Fingerprint> notified) {
@@ -217,11 +235,17 @@ public final class Dispatcher implements AlertStore.Listener {
 
     private void leaveOtherGroup(Route route, Alert alert, Labels joining) {
         for (Labels labels : route.possibleGroups(alert.labels())) {
-            Group other = labels.equals(joining) ? null : groups.get(GroupKey.of(route, labels));
-            if (other != null && other.remove(alert.fingerprint()) && other.isEmpty()) {
-                end(other);
-                parts.notifications().forget(other.key(), route.receiver());
+            if (!labels.equals(joining)) {
+                leave(route, labels, alert);
             }
+        }
+    }
+
+    private void leave(Route route, Labels labels, Alert alert) {
+        Group group = groups.get(GroupKey.of(route, labels));
+        if (group != null && group.remove(alert.fingerprint()) && group.isEmpty()) {
+            end(group);
+            parts.notifications().forget(group.key(), route.receiver());
         }
     }
 
@@ -389,11 +413,6 @@ public final class Dispatcher implements AlertStore.Listener {
         joined.record();
         Instant now = parts.loop().now();
         List<Alert> alerts = group.snapshot(now);
-        for (Alert alert : group.expired(now)) {
-            metrics.expired();
-            recordExpiry(group, alert);
-            expiryListeners.forEach(each -> each.accept(alert));
-        }
         var flush =
                 new Flush(
                         group.key(),
@@ -402,6 +421,15 @@ public final class Dispatcher implements AlertStore.Listener {
                         alerts,
                         nominal,
                         group.state().version());
+        if (!admitted.test(flush)) {
+            return;
+        }
+        for (Alert alert : group.expired(now)) {
+            metrics.expired();
+            recordExpiry(group, alert);
+            expiryListeners.forEach(each -> each.accept(alert));
+        }
+
         parts.notifications().tell(flush, outcome -> flushed(group, alerts, now, outcome));
     }
 

@@ -110,6 +110,16 @@ final class StepTimers {
         var key = new IncidentKey(flush.group(), flush.receiver());
         Incident known = map.get(key).orElse(Incident.NEW);
         var since = new HashMap<>(known.since());
+        // The timers of an entry that nobody has refreshed, as during an outage, are not those of
+        // incidents that began later.
+        Instant lapsed = known.at().plus(flush.refresh()).plus(flush.interval());
+        since.keySet()
+                .removeIf(id ->
+                        lapsed.isBefore(now)
+                                && flush.firing().contains(id)
+                                && acks.alert(id)
+                                        .filter(alert -> alert.startsAt().isAfter(lapsed))
+                                        .isPresent());
         adoptMoved(flush, since);
         flush.firing().forEach(id -> since.putIfAbsent(id, start));
         since.keySet().forEach(id -> acks.endIfRefired(id, start));

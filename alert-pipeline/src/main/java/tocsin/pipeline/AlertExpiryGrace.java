@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 
 /// Extends notified alerts by `resolve_timeout` if their refresh was due while no member could
 /// receive it. Prometheus then has time to resend them, which avoids a false resolution and a
-/// second page. Confined to the pipeline's loop.
+/// second page. Those that ended long ago are left to [OutageRecovery]. Confined to the pipeline's
+/// loop.
 final class AlertExpiryGrace {
     private static final Duration CHECK_INTERVAL =
             ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
@@ -23,6 +24,7 @@ final class AlertExpiryGrace {
     private final AlertStore alerts;
     private final Predicate<Alert> needsResolution;
     private final Duty duty;
+    private final OutageRecovery recovery;
     private final Supplier<Duration> resolveTimeout;
 
     /// @param needsResolution whether an alert was notified as firing and not as resolved
@@ -31,11 +33,13 @@ final class AlertExpiryGrace {
             AlertStore alerts,
             Predicate<Alert> needsResolution,
             Duty duty,
+            OutageRecovery recovery,
             Supplier<Duration> resolveTimeout) {
         this.loop = loop;
         this.alerts = alerts;
         this.needsResolution = needsResolution;
         this.duty = duty;
+        this.recovery = recovery;
         this.resolveTimeout = resolveTimeout;
     }
 
@@ -54,9 +58,11 @@ final class AlertExpiryGrace {
 
     private void renew() {
         Instant now = loop.now();
+        recovery.resumed();
         alerts.extend(
                 alert ->
                         alert.refreshDueAt().isBefore(now)
+                                && !OutageRecovery.endedLongAgo(alert, now)
                                 && needsResolution.test(alert)
                                 && !duty.wouldHaveHeard(alert),
                 now.plus(resolveTimeout.get()));

@@ -119,6 +119,7 @@ public final class AlertPipeline {
     private final Holds holds;
     private final MuteExemptions exemptions;
     private final IsolationHold isolation;
+    private final OutageRecovery recovery;
     private final History history;
     private final Recorder recorder;
     private final InputRecorder input;
@@ -231,6 +232,18 @@ public final class AlertPipeline {
                                 settings.alerts().memory()),
                         new MutedResolutions(entries),
                         registry);
+        this.recovery =
+                new OutageRecovery(
+                        new OutageRecovery.Parts(
+                                loop,
+                                alerts,
+                                notifications,
+                                dispatcher,
+                                escalations,
+                                holds::isHeld,
+                                parts.replication().isFirstStart(),
+                                this::config));
+        dispatcher.flushOnlyIf(recovery::admit);
         dispatcher.beforeFlush(this::cacheMuting);
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);
@@ -400,7 +413,12 @@ public final class AlertPipeline {
     /// Begins to flush groups; called once the mesh has settled.
     public void open() {
         new AlertExpiryGrace(
-                        loop, alerts, this::needsResolution, duty, () -> config.resolveTimeout())
+                        loop,
+                        alerts,
+                        this::needsResolution,
+                        duty,
+                        recovery,
+                        () -> config.resolveTimeout())
                 .begin();
         isolation.begin();
         duty.begin();
@@ -643,6 +661,7 @@ public final class AlertPipeline {
         }
         for (Route route : config.route().match(alert.labels())) {
             String group = notifications.groupKey(route, alert);
+            recovery.firesAgain(group, id);
             if (!notifications.isOwed(group, route.receiver(), id)) {
                 loop.after(route.groupWait(), () -> dispatcher.revive(Set.of(group), List.of()));
             }

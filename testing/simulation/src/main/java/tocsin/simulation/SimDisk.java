@@ -66,6 +66,11 @@ final class SimDisk implements MapLogs {
         return maps;
     }
 
+    /// Leaves what a backup has: the maps, without the time at which their member last ran.
+    void asRestored() {
+        diedAt = 0;
+    }
+
     /// Keeps a random prefix of the unsynced records.
     void crash() {
         diedAt = loop.now().toEpochMilli();
