@@ -4,8 +4,9 @@ import tocsin.notify.Delivery;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Remembers the recipients that Pushover keeps refusing. It blocks an address that repeats such
 /// requests, which would end everybody's pages. Thread-safe.
@@ -16,15 +17,15 @@ final class RecentRefusals {
     /// Longer delays pages after an account was repaired; shorter risks the block.
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    /// Keys can be templates. Beyond this number, the oldest is forgotten.
+    /// Keys can be templates. Beyond this number, all are forgotten.
     private static final int MAX_RECIPIENTS = 1_000;
 
-    private final LinkedHashMap<String, Streak> streaks = new LinkedHashMap<>();
+    private final Map<String, Streak> streaks = new ConcurrentHashMap<>();
 
     private record Streak(int count, Instant at, Delivery.Refused last) {}
 
     /// The result to report instead of making a request, if there is one.
-    synchronized Optional<Delivery> of(String recipient, Instant now) {
+    Optional<Delivery> of(String recipient, Instant now) {
         return Optional.ofNullable(streaks.get(recipient))
                 .filter(streak ->
                         streak.count() >= LIMIT
@@ -38,15 +39,16 @@ final class RecentRefusals {
                                         + last.cause()));
     }
 
-    synchronized void refused(String recipient, Instant now, Delivery.Refused result) {
-        Streak before = streaks.remove(recipient);
-        streaks.put(recipient, new Streak(before == null ? 1 : before.count() + 1, now, result));
+    void refused(String recipient, Instant now, Delivery.Refused result) {
+        streaks.compute(
+                recipient,
+                (_, before) -> new Streak(before == null ? 1 : before.count() + 1, now, result));
         if (streaks.size() > MAX_RECIPIENTS) {
-            streaks.pollFirstEntry();
+            streaks.clear();
         }
     }
 
-    synchronized void accepted(String recipient) {
+    void accepted(String recipient) {
         streaks.remove(recipient);
     }
 }
