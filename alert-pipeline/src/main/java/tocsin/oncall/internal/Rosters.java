@@ -78,7 +78,7 @@ public final class Rosters {
     }
 
     /// Replaces the events of a schedule's calendar.
-    void useEvents(String schedule, List<CalendarEvent> stored) {
+    public void useEvents(String schedule, List<CalendarEvent> stored) {
         events.put(schedule, stored);
         changed(schedule);
     }

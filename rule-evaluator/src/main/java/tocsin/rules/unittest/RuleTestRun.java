@@ -28,6 +28,7 @@ import tocsin.rules.promql.PromqlExpressions;
 import tocsin.rules.unittest.RuleTestFile.AlertCheck;
 import tocsin.rules.unittest.RuleTestFile.ExpectedAlert;
 import tocsin.rules.unittest.RuleTestFile.Test;
+import tocsin.rules.unittest.internal.ServerRules;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -36,8 +37,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Runs one test in virtual time. Each step appends input, evaluates all groups, and checks the
 /// assertions that are due before the next step.
@@ -53,7 +56,9 @@ public final class RuleTestRun {
     private final MemorySeries series = new MemorySeries();
     private final VirtualLoop loop;
     private final Engine engine;
-    private final RuleBench bench;
+    private final Optional<ServerRules> server;
+    private final Function<Instant, List<RuleBench>> benchesAt;
+    private List<RuleBench> benches = List.of();
 
     /// The dependencies of a run.
     ///
@@ -104,7 +109,32 @@ public final class RuleTestRun {
         this.loop = new VirtualLoop(test.start());
         this.onward = with.onward().apply(test, loop);
         var registry = new PrometheusRegistry();
-        this.engine = new Engine(series, with.options(), LIMITS, new EngineMetrics(registry));
+        this.server = onward instanceof ServerRules rules ? Optional.of(rules) : Optional.empty();
+        this.engine =
+                new Engine(
+                        server.map(rules -> rules.attach(series)).orElse(series),
+                        with.options(),
+                        LIMITS,
+                        new EngineMetrics(registry));
+
+        List<RuleGroupSpec> written = ordered(groups);
+        if (server.isPresent()) {
+            // Groups come and go with their sources, and the others must keep their state.
+            var compiled = new HashMap<RuleGroupSpec, RuleBench>();
+            this.benchesAt =
+                    at ->
+                            server.orElseThrow().groups(written, at).stream()
+                                    .map(group ->
+                                            compiled.computeIfAbsent(
+                                                    group, _ -> bench(List.of(group), with)))
+                                    .toList();
+        } else {
+            List<RuleBench> fixed = List.of(bench(written, with));
+            this.benchesAt = _ -> fixed;
+        }
+    }
+
+    private RuleBench bench(List<RuleGroupSpec> groups, Surroundings with) {
         var around =
                 new RuleManager.Surroundings(
                         loop,
@@ -115,7 +145,7 @@ public final class RuleTestRun {
                         onward::accept,
                         with.templating().of(engine, test.externalUrl(), test.externalLabels()),
                         GroupOwnership.ALL,
-                        new RuleMetrics(registry));
+                        new RuleMetrics(new PrometheusRegistry()));
         var settings =
                 new RuleSettings(
                         test.interval(),
@@ -124,7 +154,11 @@ public final class RuleTestRun {
                         test.externalUrl(),
                         test.externalLabels(),
                         RuleSettings.Operation.DEFAULT.with(Restoration.NONE));
-        this.bench = new RuleBench(loop, around, settings, ordered(groups));
+        return new RuleBench(loop, around, settings, groups);
+    }
+
+    private List<RuleGroupView> views() {
+        return benches.stream().flatMap(each -> each.groups().stream()).toList();
     }
 
     /// Runs a test.
@@ -175,13 +209,16 @@ public final class RuleTestRun {
     }
 
     private void steps(Input input) {
-        Instant end = test.end();
+        Instant end = server.map(ServerRules::end).orElse(test.end());
         Duration interval = file.evaluationInterval();
         for (Instant at = test.start(); !at.isAfter(end); at = at.plus(interval)) {
             loop.advanceTo(at);
             series.append(input.until(at));
             onward.step(at);
-            bench.evaluate(at);
+            benches = benchesAt.apply(at);
+            for (RuleBench bench : benches) {
+                bench.evaluate(at);
+            }
             List<Failure> broken = broken(at);
             if (!broken.isEmpty()) {
                 failures.addAll(broken);
@@ -195,7 +232,7 @@ public final class RuleTestRun {
 
     private List<Failure> broken(Instant at) {
         var broken = new ArrayList<Failure>();
-        for (RuleGroupView group : bench.groups()) {
+        for (RuleGroupView group : views()) {
             for (RuleView rule : group.rules()) {
                 if (!rule.lastError().isEmpty()) {
                     broken.add(
@@ -240,7 +277,7 @@ public final class RuleTestRun {
 
     private List<ExpectedAlert> firing(String name) {
         var found = new ArrayList<ExpectedAlert>();
-        for (RuleGroupView group : bench.groups()) {
+        for (RuleGroupView group : views()) {
             for (RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Alerting && rule.spec().name().equals(name)) {
                     rule.alerts().stream()

@@ -24,20 +24,39 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Reads a file of unit tests, and reports every problem at once.
 public final class TestFileReader {
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
     private final Problems problems;
+    private final Consumer<Fields> fileKeys;
+    private final Consumer<Fields> testKeys;
 
-    private TestFileReader(Problems problems) {
+    private TestFileReader(
+            Problems problems, Consumer<Fields> fileKeys, Consumer<Fields> testKeys) {
+        this.fileKeys = fileKeys;
+        this.testKeys = testKeys;
         this.problems = problems;
     }
 
     /// Parses a file. If it adds a problem, the result must not be run.
     public static RuleTestFile read(Path file, String text, Problems problems) {
-        var reader = new TestFileReader(problems);
+        return read(file, text, problems, _ -> {}, _ -> {});
+    }
+
+    /// Parses a file that has further keys, which the caller reads.
+    ///
+    /// @param fileKeys is given the top level
+    /// @param testKeys is given each test, in order
+    public static RuleTestFile read(
+            Path file,
+            String text,
+            Problems problems,
+            Consumer<Fields> fileKeys,
+            Consumer<Fields> testKeys) {
+        var reader = new TestFileReader(problems, fileKeys, testKeys);
         return YamlReader.read(file.toString(), text, problems)
                 .map(top -> reader.file(file, Fields.of(top, problems)))
                 .orElseGet(() -> empty(file));
@@ -49,6 +68,7 @@ public final class TestFileReader {
     }
 
     private RuleTestFile file(Path file, Fields top) {
+        fileKeys.accept(top);
         Duration interval = positive(top, "evaluation_interval", DEFAULT_INTERVAL);
         List<String> order = top.texts("group_eval_order");
         var seen = new HashSet<String>();
@@ -106,6 +126,7 @@ public final class TestFileReader {
                         alerts,
                         expressions,
                         new RoutingReader(problems).read(fields));
+        testKeys.accept(fields);
         fields.done("a test");
         return test;
     }

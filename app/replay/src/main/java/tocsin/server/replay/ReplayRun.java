@@ -236,13 +236,8 @@ public final class ReplayRun {
         long began = input.nanos().getAsLong();
         var loop = new VirtualLoop(input.from().minus(MAX_WARM_UP));
         Optional<VirtualPipeline> pipeline =
-                change.routing()
-                        .map(config ->
-                                new VirtualPipeline(
-                                        loop,
-                                        config,
-                                        VirtualPipeline.Integrations.CONFIGURED,
-                                        this::notified));
+                change.routing().map(config -> new VirtualPipeline(loop, config, this::notified));
+
         pipeline.ifPresent(target -> target.use(change.onCall(), change.overrides()));
         pipeline.ifPresent(target -> recorded.schedule(loop, target));
         Instant rulesStart = input.from().minus(change.warmUp());

@@ -33,13 +33,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The server's alert pipeline in virtual time. It captures notifications instead of sending them.
 public final class VirtualPipeline {
     private final VirtualLoop loop;
     private final AlertPipeline pipeline;
-    private final Consumer<Page> pages;
+
     private int silences;
 
     /// A captured notification.
@@ -47,21 +48,18 @@ public final class VirtualPipeline {
     /// @param integration its type, such as `pagerduty`
     public record Page(Instant at, String integration, Notification notification) {}
 
-    /// Which integrations to simulate.
-    public enum Integrations {
-        /// The configured ones.
-        CONFIGURED,
-        /// Exactly one for each receiver.
-        ONE_EACH
+    /// Opens a pipeline with the configured integrations.
+    ///
+    /// @param pages receives their notifications
+    public VirtualPipeline(VirtualLoop loop, PipelineConfig config, Consumer<Page> pages) {
+        this(
+                loop,
+                captured(config, (type, about) -> pages.accept(new Page(loop.now(), type, about))));
     }
 
-    /// Opens a pipeline.
-    ///
-    /// @param pages receives the captured notifications
-    public VirtualPipeline(
-            VirtualLoop loop, PipelineConfig config, Integrations mode, Consumer<Page> pages) {
+    /// Opens a pipeline whose notifiers the caller has already replaced.
+    public VirtualPipeline(VirtualLoop loop, PipelineConfig simulated) {
         this.loop = loop;
-        this.pages = pages;
         this.pipeline =
                 new AlertPipeline(
                         new AlertPipeline.Parts(
@@ -73,13 +71,13 @@ public final class VirtualPipeline {
                                 this::nextId,
                                 new Random(0)),
                         PipelineSettings.defaults(),
-                        captured(config, mode),
+                        simulated,
                         new PrometheusRegistry());
         pipeline.open();
     }
 
     /// Adds escalation steps and schedules.
-    void use(OnCallConfig onCall, List<ShiftOverride> overrides) {
+    public void use(OnCallConfig onCall, List<ShiftOverride> overrides) {
         pipeline.unwrap(OnCallHost.class).rosters().restore(overrides);
         pipeline.unwrap(OnCallHost.class).use(onCall);
         pipeline.use(pipeline.config());
@@ -89,38 +87,34 @@ public final class VirtualPipeline {
         return "silence-" + ++silences;
     }
 
-    private PipelineConfig captured(PipelineConfig config, Integrations mode) {
+    private static PipelineConfig captured(
+            PipelineConfig config, BiConsumer<String, Notification> pages) {
         var receivers = new ArrayList<Receiver>();
         for (Receiver receiver : config.receivers()) {
             List<Integration> captured =
-                    switch (mode) {
-                        case CONFIGURED ->
-                                receiver.integrations().stream().map(this::captured).toList();
-                        case ONE_EACH -> List.of(one(receiver.integrations()));
-                    };
+                    receiver.integrations().stream().map(each -> captured(each, pages)).toList();
             receivers.add(new Receiver(receiver.name(), receiver.labels(), captured));
         }
         return config.withReceivers(receivers);
     }
 
-    private Integration one(List<Integration> of) {
-        boolean ends = of.isEmpty() || of.stream().anyMatch(Integration::sendResolved);
-        return new Integration("any", 0, ends, about -> capture("any", about));
-    }
-
-    private Integration captured(Integration integration) {
+    private static Integration captured(
+            Integration integration, BiConsumer<String, Notification> pages) {
         return new Integration(
                 integration.name(),
                 integration.index(),
                 integration.sendResolved(),
                 integration.closesIncidents(),
                 integration.settings(),
-                about -> capture(integration.name(), about));
+                about -> {
+                    pages.accept(integration.name(), about);
+                    return new Delivery.Delivered(Map.of(), "");
+                });
     }
 
-    private Delivery capture(String integration, Notification notification) {
-        pages.accept(new Page(loop.now(), integration, notification));
-        return new Delivery.Delivered(Map.of(), "");
+    /// The pipeline itself.
+    public AlertPipeline pipeline() {
+        return pipeline;
     }
 
     /// Posts alerts at the loop's time.

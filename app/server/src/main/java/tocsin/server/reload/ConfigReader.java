@@ -8,9 +8,7 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.RuleFiles;
-import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
-import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
@@ -18,20 +16,19 @@ import tocsin.files.TextFiles;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.metering.internal.RequestMemory;
-import tocsin.notify.Receiver;
-import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.files.OwnFile;
+import tocsin.server.files.ServerFiles;
+import tocsin.server.files.TeamFiles;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.metrics.ProcessMetrics;
-import tocsin.server.teams.TeamDocument;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -40,12 +37,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads all configuration files at start-up and on each reload, and reports their errors together.
@@ -137,16 +131,11 @@ public final class ConfigReader {
         String written = versionOfMainFiles();
         versionRead = written + WatchedFiles.version(globs);
         String text = text(file);
-        String ownText = own.isPresent() ? text(own.get()) : "";
-        WithOnCall<TocsinFile.Read> ownFile =
-                own.isPresent()
-                        ? WithOnCall.read(
-                                sections -> TocsinFile.read(own.get(), ownText, problems, sections))
-                        : new WithOnCall<>(TocsinFile.Read.DEFAULTS, OnCallConfig.NONE);
-        TocsinFile.Read tocsin = ownFile.value().with(this::flagged);
-        var globs = new ArrayList<>(ruleGlobs);
-        globs.addAll(tocsin.ruleFiles());
-        ruleGlobsRead = List.copyOf(globs);
+        OwnFile ownFile =
+                own.isPresent() ? OwnFile.read(own.get(), text(own.get()), problems) : OwnFile.NONE;
+        TocsinFile.Read tocsin = ownFile.settings().with(this::flagged);
+        List<String> globs = ownFile.ruleGlobs(ruleGlobs);
+        ruleGlobsRead = globs;
         if (watches) {
             this.globs =
                     Stream.of(
@@ -158,40 +147,33 @@ public final class ConfigReader {
             versionRead = written + WatchedFiles.version(this.globs);
         }
         checkAlertmanagers(tocsin, problems);
-        Optional<AlertmanagerFile.Read> routing =
-                reader.read(file, text, tocsin.outgoing().mustache(), problems)
-                        .map(read -> read.with(tocsin.outgoing().terms()))
-                        .map(read -> own.map(path -> read.allowing(path, ownText)).orElse(read));
-        int known = problems.warnings().size();
-        routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
-        problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));
-
-        List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
-        List<PerSource> perSource =
-                own.map(path -> PerSource.read(path, ownText)).orElse(List.of());
-        checkPerSource(perSource, rules, tocsin, problems);
-        List<TeamDocument> ofTeams = TeamFiles.read(tocsin.scopes(), globs, problems);
-        if (routing.isEmpty() || !problems.isEmpty()) {
-            throw new StartException(problems.report().strip());
-        }
-        routing.get()
-                .warnings()
-                .forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
+        ServerFiles files =
+                ServerFiles.read(
+                                reader,
+                                file,
+                                text,
+                                ownFile,
+                                globs,
+                                () -> rules(globs, tocsin, problems),
+                                problems)
+                        .orElseThrow(() -> new StartException(problems.report().strip()));
+        files.warnings().forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
 
         metrics.quarantined(ruleFiles.quarantined().size());
         LOG.atInfo()
                 .addKeyValue("file", file)
-                .addKeyValue("rule_groups", rules.size())
+                .addKeyValue("rule_groups", files.rules().size())
                 .log("Completed loading of configuration file");
         return new Configuration(
-                Configuration.hash(text + routing.get().sources().checksum()),
-                routing.get(),
+                Configuration.hash(text + files.routing().sources().checksum()),
+                files.routing(),
                 tocsin,
-                rules,
+                files.rules(),
                 RuleEngineYaml.print(tocsin, globs),
-                ofTeams,
-                perSource,
-                own.map(path -> SourceTimeout.read(path, ownText)).orElse(SourceTimeout.DEFAULT),
+                files.teamFiles(),
+                files.perSource(),
+                own.map(path -> SourceTimeout.read(path, ownFile.text()))
+                        .orElse(SourceTimeout.DEFAULT),
                 ownFile.onCall());
     }
 
@@ -211,38 +193,6 @@ public final class ConfigReader {
         }
         ruleFiles.release();
         return RuleFiles.read(files, check, problems);
-    }
-
-    private void checkPerSource(
-            List<PerSource> entries,
-            List<RuleGroupSpec> rules,
-            TocsinFile.Read tocsin,
-            Problems problems) {
-        for (PerSource entry : entries) {
-            List<RuleGroupSpec> selected =
-                    rules.stream()
-                            .filter(group ->
-                                    PerSource.of(entries, group).equals(Optional.of(entry)))
-                            .toList();
-            if (selected.isEmpty()) {
-                LOG.atWarn()
-                        .addKeyValue("file", entry.file())
-                        .log("An entry of per_source selects no rule group");
-            }
-            for (RuleGroupSpec group : selected) {
-                if (tocsin.storages().of(group).equals(Storages.LOCAL)) {
-                    continue;
-                }
-                problems.add(
-                        new Problems.Problem(
-                                String.valueOf(own.orElse(file)),
-                                entry.line(),
-                                "evaluation.per_source",
-                                ("the group \"%s\" of %s reads a remote storage, but sources are"
-                                     + " found and kept apart only in the embedded store")
-                                        .formatted(group.name(), group.file())));
-            }
-        }
     }
 
     private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {
@@ -312,10 +262,6 @@ public final class ConfigReader {
     /// The quarantined rule files.
     public List<RuleStatusService.Quarantined> quarantined() {
         return ruleFiles.quarantined();
-    }
-
-    private static Set<String> names(AlertmanagerFile.Read read) {
-        return read.pipeline().receivers().stream().map(Receiver::name).collect(Collectors.toSet());
     }
 
     private String text(Path path) throws StartException {

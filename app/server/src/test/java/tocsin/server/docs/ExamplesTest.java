@@ -22,8 +22,8 @@ import tocsin.labels.MatcherParser;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleFile;
-import tocsin.rules.unittest.TestFileReader;
 import tocsin.server.cli.Cli;
+import tocsin.server.cli.routingtest.TestFile;
 import tocsin.server.docs.Manual.Example;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.yaml.Problems;
@@ -123,7 +123,7 @@ final class ExamplesTest {
                                             .storages(),
                                     false),
                             problems);
-            case "tests.yml" -> TestFileReader.read(file, text, problems);
+            case "tests.yml" -> new TestFile(file, text, problems);
             default ->
                     throw new AssertionError("the first line must name a known file: " + example);
         }

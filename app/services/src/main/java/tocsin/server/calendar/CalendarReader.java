@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Expands an iCalendar file into the events that overlap a period.
-final class CalendarReader {
+public final class CalendarReader {
     private static final int MAX_EVENTS = 10_000;
 
     /// Of all titles and attendees, so that the result fits a replicated entry.
@@ -66,7 +66,7 @@ final class CalendarReader {
     /// Skips a bad event with a warning.
     ///
     /// @throws IOException if the file is broken, is too large or has no valid event
-    static Content read(byte[] bytes, ZoneId location, Instant from, Instant until)
+    public static Content read(byte[] bytes, ZoneId location, Instant from, Instant until)
             throws IOException {
         List<Component> file = Component.parse(bytes);
         try {

@@ -51,7 +51,11 @@ public final class EngineProvider implements RuleEngine {
         RuleContext context = RuleContext.open(around, settings, MemoryBudget.unlimited());
         var groups = new ArrayList<Manual>();
         for (RuleGroupSpec spec : specs) {
-            RuleGroup group = context.group(spec, Rule.compile(spec, around.expressions()), false);
+            RuleGroup group =
+                    context.group(
+                            spec,
+                            Rule.compile(spec, around.expressions().expressionsOf(spec)),
+                            false);
             context.metrics().groupStarted(group.key(), group.interval(), group.rules().size());
             groups.add(
                     new ManualGroup(new GroupEvaluator(group, context, LateSamples.NONE), context));

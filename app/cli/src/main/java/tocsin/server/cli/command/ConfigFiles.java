@@ -1,10 +1,19 @@
 package tocsin.server.cli.command;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.RuleFiles;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.ExpressionSyntax;
+import tocsin.server.files.JoinedFiles;
+import tocsin.server.files.OwnFile;
+import tocsin.server.files.ServerFiles;
 import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
@@ -12,6 +21,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Reads configuration files as the server does.
 public final class ConfigFiles {
@@ -25,7 +37,8 @@ public final class ConfigFiles {
         }
     }
 
-    private static String reason(IOException e) {
+    /// Why a file cannot be read.
+    public static String reason(IOException e) {
         return switch (e) {
             case NoSuchFileException _ -> "no such file or directory";
 
@@ -35,6 +48,17 @@ public final class ConfigFiles {
 
     /// A reader whose senders are never used.
     public static AlertmanagerFile reader() {
+        return reader("");
+    }
+
+    /// A reader with the syntax of matchers that `--enable-feature` selects.
+    public static AlertmanagerFile reader(String features) {
+        return reader(features, _ -> Optional.of(List.of()));
+    }
+
+    /// A reader whose templates can ask who is on call for a schedule.
+    public static AlertmanagerFile reader(
+            String features, Function<String, Optional<List<String>>> onCall) {
         var network =
                 Network.neverUsed(
                         new Network.Rules(
@@ -44,9 +68,44 @@ public final class ConfigFiles {
                                 System.getenv(),
                                 InstantSource.system()));
         return new AlertmanagerFile(
-                new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
+                new MatcherParser(Globals.matcherMode(features), "config"),
                 "http://localhost",
-                network);
+                network,
+                onCall);
+    }
+
+    /// Reads all files of a server, without its ports, its data directory or its secrets.
+    ///
+    /// @param ruleFlags the values of `--rules`
+    public static JoinedFiles readAll(
+            AlertmanagerFile reader,
+            Path file,
+            String text,
+            Optional<Path> tocsin,
+            List<String> ruleFlags,
+            ParserOptions parser,
+            Problems problems) {
+        OwnFile own =
+                tocsin.map(path -> OwnFile.read(path, text(path), problems)).orElse(OwnFile.NONE);
+        ExpressionSyntax syntax =
+                RuleTemplates.checking(expression -> Parser.parse(expression, parser));
+        var ofServer = new StorageSyntax(syntax, own.settings().storages(), false);
+        List<String> globs = own.ruleGlobs(ruleFlags);
+        ServerFiles files =
+                ServerFiles.read(
+                                reader,
+                                file,
+                                text,
+                                own,
+                                globs,
+                                () -> RuleFiles.read(globs, ofServer, problems),
+                                problems)
+                        .orElseThrow(() -> new CommandException(problems.report().strip()));
+        try {
+            return JoinedFiles.of(files, syntax);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        }
     }
 
     public static AlertmanagerFile.Read read(Path file, String text) {

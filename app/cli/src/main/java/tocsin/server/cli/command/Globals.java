@@ -18,6 +18,7 @@ import tocsin.version.Version;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -172,15 +173,17 @@ public final class Globals implements AutoCloseable {
     }
 
     MatcherParser matchers() {
-        return new MatcherParser(matcherMode(), "cli");
+        return new MatcherParser(matcherMode(features), "cli");
     }
 
-    private MatcherParser.Mode matcherMode() {
-        return switch (features) {
-            case "classic-mode" -> MatcherParser.Mode.CLASSIC;
-            case "utf8-strict-mode" -> MatcherParser.Mode.UTF8;
-            default -> MatcherParser.Mode.FALLBACK;
-        };
+    static MatcherParser.Mode matcherMode(String features) {
+        List<String> names = Arguments.words(features);
+        if (names.contains("classic-mode")) {
+            return MatcherParser.Mode.CLASSIC;
+        }
+        return names.contains("utf8-strict-mode")
+                ? MatcherParser.Mode.UTF8
+                : MatcherParser.Mode.FALLBACK;
     }
 
     /// Parses one matcher of the command line.
@@ -193,7 +196,7 @@ public final class Globals implements AutoCloseable {
                         .formatted(
                                 Quoting.quote(text),
                                 MatcherText.of(matcher),
-                                matcherMode().name().toLowerCase(Locale.ROOT)));
+                                matcherMode(features).name().toLowerCase(Locale.ROOT)));
         return matcher;
     }
 

@@ -1,28 +1,71 @@
 package tocsin.server.cli.config;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.web.LoadedWebConfig;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.rules.Features;
+import tocsin.server.files.JoinedFiles;
+import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlReader;
 
 import java.io.Console;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// `check-config`: validates Alertmanager configuration files, and reports all errors.
+/// `check-config`: validates Alertmanager configuration files, alone or with the server's other
+/// files.
 @Command(name = "check-config", description = "Validate configuration files.")
 public final class CheckConfig implements Callable<Integer> {
+    private static final Set<String> OWN_SECTIONS =
+            Set.of("on_call", "outbox", "evaluation", "scopes", "storages", "silences");
+
     private final Globals globals;
 
-    @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
+    @Option(
+            names = "--tocsin.config",
+            paramLabel = "FILE",
+            description =
+                    "Also check this tocsin.yml and the files that it names, as a start would.")
+    Optional<Path> tocsin = Optional.empty();
+
+    @Option(
+            names = "--rules",
+            paramLabel = "GLOB",
+            description = "Also check these rule files; repeatable.")
+    List<String> rules = List.of();
+
+    @Option(
+            names = "--web.config.file",
+            paramLabel = "FILE",
+            description = "Also check this web configuration.")
+    Optional<Path> web = Optional.empty();
+
+    @Option(
+            names = "--strict",
+            description = "Fail on warnings, such as a step that reaches nobody.")
+    boolean strict;
+
+    @Parameters(
+            arity = "0..*",
+            description =
+                    "Alertmanager files (default: standard input, or alertmanager.yml with"
+                            + " --tocsin.config).")
     List<Path> files = List.of();
 
     public CheckConfig(Globals globals) {
@@ -32,7 +75,9 @@ public final class CheckConfig implements Callable<Integer> {
     @Override
     public Integer call() {
         int failures = 0;
-        if (files.isEmpty()) {
+        if (files.isEmpty() && tocsin.isPresent()) {
+            failures += check(Path.of("alertmanager.yml")) ? 0 : 1;
+        } else if (files.isEmpty()) {
             if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
                 throw new CommandException("Failed to read from standard input");
             }
@@ -41,6 +86,9 @@ public final class CheckConfig implements Callable<Integer> {
         }
         for (Path file : files) {
             failures += check(file) ? 0 : 1;
+        }
+        if (web.isPresent() && !checkWeb(web.get())) {
+            failures++;
         }
         if (failures > 0) {
             throw new CommandException("failed to validate " + failures + " file(s)");
@@ -58,31 +106,105 @@ public final class CheckConfig implements Callable<Integer> {
 
     private boolean check(Path file, String text) {
         var problems = new Problems();
-        Optional<AlertmanagerFile.Read> read = ConfigFiles.reader().read(file, text, problems);
+        JoinedFiles all;
+        try {
+            all =
+                    ConfigFiles.readAll(
+                            ConfigFiles.reader(tocsin.isPresent() ? globals.features : ""),
+                            file,
+                            text,
+                            tocsin,
+                            rules,
+                            Features.parser(globals.features),
+                            problems);
+        } catch (CommandException e) {
+            return failed(
+                    file,
+                    Stream.of(
+                                    Stream.of(e.getMessage()),
+                                    problems.tolerated().stream(),
+                                    advice(file, text).stream())
+                            .flatMap(lines -> lines)
+                            .map(String::valueOf)
+                            .collect(Collectors.joining("\n")));
+        }
         problems.tolerated().forEach(problems::add);
-        if (read.isEmpty() || !problems.isEmpty()) {
+        if (!problems.isEmpty()) {
             return failed(file, problems.report().strip());
         }
-        read.get()
-                .warnings()
-                .forEach(warning -> globals.streams().err().println("WARNING: " + warning));
+        if (!warn(file, warnings(all))) {
+            return false;
+        }
+        AlertmanagerFile.Read read = all.server().routing();
         PrintStream out = globals.streams().out();
         out.print("Checking '" + file + "'  SUCCESS\nFound:\n");
-        read.get()
-                .sources()
+        read.sources()
                 .files()
                 .forEach(included -> out.print(" - included file " + included + "\n"));
         out.print(" - global config\n");
         out.print(" - route\n");
-        out.print(" - " + read.get().pipeline().inhibitRules().size() + " inhibit rules\n");
-        out.print(" - " + read.get().pipeline().receivers().size() + " receivers\n");
-        int templates = read.get().templates().size();
+        out.print(" - " + read.pipeline().inhibitRules().size() + " inhibit rules\n");
+        out.print(" - " + read.pipeline().receivers().size() + " receivers\n");
+        int templates = read.templates().size();
         out.print(" - " + templates + " templates\n");
         if (templates > 0) {
             out.print("  SUCCESS\n");
         }
+        if (tocsin.isPresent() || !rules.isEmpty()) {
+            out.print(" - " + all.rules().size() + " rule groups\n");
+        }
+        if (tocsin.isPresent()) {
+            out.print(" - " + all.onCall().schedules().size() + " schedules\n");
+            out.print(" - " + all.onCall().heartbeats().size() + " heartbeats\n");
+            out.print(" - " + all.server().teamFiles().size() + " files of teams\n");
+        }
         out.print("\n");
         return true;
+    }
+
+    /// What to do about a file that was refused because it is a `tocsin.yml`.
+    static Optional<String> advice(Path file, String text) {
+        var problems = new Problems();
+        boolean hasSettings =
+                YamlReader.read(file.toString(), text, problems)
+                        .filter(top ->
+                                !Collections.disjoint(
+                                        Fields.of(top, problems).keys(), OWN_SECTIONS))
+                        .isPresent();
+        return hasSettings
+                ? Optional.of(
+                        "This file has sections of tocsin.yml. Check such a file with: tocsin"
+                                + " check-config alertmanager.yml --tocsin.config=FILE")
+                : Optional.empty();
+    }
+
+    private List<String> warnings(JoinedFiles all) {
+        var warnings = new ArrayList<>(all.server().warnings());
+        all.deadEnds().forEach(each -> warnings.add(each.text()));
+        warnings.addAll(all.unmatchedPatterns(rules));
+        return warnings;
+    }
+
+    private boolean checkWeb(Path file) {
+        var warnings = new ArrayList<String>();
+        try {
+            LoadedWebConfig.load(file, warning -> warnings.add(String.valueOf(warning)));
+        } catch (IllegalArgumentException e) {
+            return failed(file, String.valueOf(e.getMessage()));
+        }
+        if (!warn(file, warnings)) {
+            return false;
+        }
+        globals.streams().out().print("Checking '" + file + "'  SUCCESS\n\n");
+        return true;
+    }
+
+    /// Prints warnings, and returns whether the file still passes.
+    private boolean warn(Path file, List<String> warnings) {
+        warnings.forEach(warning -> globals.streams().err().println("WARNING: " + warning));
+        return !strict
+                || warnings.isEmpty()
+                || failed(file, warnings.size() + " warning(s), and --strict is set");
     }
 
     private boolean failed(Path file, String why) {

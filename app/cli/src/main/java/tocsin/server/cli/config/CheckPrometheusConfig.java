@@ -105,16 +105,18 @@ public final class CheckPrometheusConfig implements Callable<Integer> {
         PrintStream out = globals.streams().out();
         out.print("Checking " + file + "\n");
         var problems = new Problems();
+        String text = ConfigFiles.text(file);
         PrometheusFile.Read read =
                 PrometheusFile.read(
                         file,
-                        ConfigFiles.text(file),
+                        text,
                         syntaxOnly ? Depth.SYNTAX : Depth.FILES,
                         agent ? Mode.AGENT : Mode.SERVER,
                         problems);
         read.warnings().forEach(warning -> out.print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
             globals.streams().err().print("  FAILED: " + problems.report());
+            CheckConfig.advice(file, text).ifPresent(globals.streams().err()::println);
             return Optional.empty();
         }
         if (!read.ruleFiles().isEmpty()) {

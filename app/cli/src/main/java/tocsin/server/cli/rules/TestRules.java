@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 
 import tocsin.config.rules.RuleTemplates;
 import tocsin.labels.Patterns;
-import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -17,11 +16,11 @@ import tocsin.rules.unittest.Failure;
 import tocsin.rules.unittest.RuleTestFile;
 import tocsin.rules.unittest.RuleTestFile.Test;
 import tocsin.rules.unittest.RuleTestRun;
-import tocsin.rules.unittest.TestFileReader;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.replay.RoutingTest;
+import tocsin.server.cli.routingtest.TestFile;
+import tocsin.server.cli.routingtest.TestedConfig;
 import tocsin.yaml.Problems;
 
 import java.io.PrintStream;
@@ -86,11 +85,12 @@ public final class TestRules implements Callable<Integer> {
         var problems = new Problems();
         RuleTestFile tests;
         List<RuleGroupSpec> groups;
-        RuleTestRun.Surroundings surroundings;
+        TestedConfig config;
         try {
-            tests = TestFileReader.read(file, ConfigFiles.text(file), problems);
-            groups = groups(tests, problems);
-            surroundings = surroundings(routing(tests), tests.evaluationInterval());
+            var read = new TestFile(file, ConfigFiles.text(file), problems);
+            tests = read.tests();
+            config = new TestedConfig(read, globals.features, Features.parser(globals.features));
+            groups = config.groups(groups(tests, problems));
         } catch (CommandException e) {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
         }
@@ -99,13 +99,16 @@ public final class TestRules implements Callable<Integer> {
             return whole(file, output, report);
         }
         var failures = new ArrayList<Failure>();
-        for (Test test : tests.tests()) {
+        for (int i = 0; i < tests.tests().size(); i++) {
+            Test test = config.test(i);
             if (wanted.filter(pattern -> !pattern.matcher(test.name()).find()).isPresent()) {
                 continue;
             }
+            RuleTestRun.Surroundings surroundings =
+                    surroundings(config, i, tests.evaluationInterval());
             List<Failure> found =
                     debug
-                            ? runWithDump(tests, test, groups, surroundings)
+                            ? runWithDump(tests, i, test, groups, surroundings)
                             : RuleTestRun.run(tests, test, groups, surroundings);
             report.add(file, test.name(), found);
             failures.addAll(found);
@@ -115,12 +118,12 @@ public final class TestRules implements Callable<Integer> {
 
     private List<Failure> runWithDump(
             RuleTestFile tests,
+            int index,
             Test test,
             List<RuleGroupSpec> groups,
             RuleTestRun.Surroundings surroundings) {
         PrintStream out = globals.streams().out();
-        String name =
-                test.name().isEmpty() ? "unnamed#" + tests.tests().indexOf(test) : test.name();
+        String name = test.name().isEmpty() ? "unnamed#" + index : test.name();
         out.print("DEBUG: Starting test " + name + "\n");
         List<Failure> failures =
                 RuleTestRun.run(
@@ -136,25 +139,12 @@ public final class TestRules implements Callable<Integer> {
         return failures;
     }
 
-    /// The configuration that alerts are routed by, when the file names one.
-    private static Optional<PipelineConfig> routing(RuleTestFile tests) {
-        Path folder = folder(tests);
-        boolean wanted = tests.tests().stream().anyMatch(test -> !test.routing().isEmpty());
-        if (wanted && tests.alertmanagerConfig().isEmpty()) {
-            throw new CommandException(
-                    tests.file() + ": routing is asserted, and alertmanager_config is missing");
-        }
-        return tests.alertmanagerConfig()
-                .map(folder::resolve)
-                .map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline());
-    }
-
     private static Path folder(RuleTestFile tests) {
         return Optional.ofNullable(tests.file().getParent()).orElse(Path.of(""));
     }
 
     private RuleTestRun.Surroundings surroundings(
-            Optional<PipelineConfig> routing, Duration subqueryStep) {
+            TestedConfig config, int index, Duration subqueryStep) {
         var options =
                 new EngineOptions(
                         Features.parser(globals.features),
@@ -164,13 +154,7 @@ public final class TestRules implements Callable<Integer> {
                         false,
                         false);
         return new RuleTestRun.Surroundings(
-                options,
-                RuleTemplates::new,
-                (test, loop) ->
-                        routing.filter(_ -> !test.routing().isEmpty())
-                                .<RuleTestRun.Onward>map(
-                                        config -> new RoutingTest(test, loop, config))
-                                .orElse(RuleTestRun.Onward.NOWHERE));
+                options, RuleTemplates::new, (_, loop) -> config.open(index, loop));
     }
 
     private List<RuleGroupSpec> groups(RuleTestFile tests, Problems problems) {

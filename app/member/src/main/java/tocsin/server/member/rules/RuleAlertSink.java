@@ -4,10 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.TocsinFile;
-import tocsin.labels.Labels;
-import tocsin.relabel.RelabelRule;
+import tocsin.config.internal.AlertRelabeling;
 import tocsin.rules.AlertSink;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.environment.Outputs;
@@ -85,18 +83,8 @@ public final class RuleAlertSink implements AlertSink {
 
     /// Adds the external labels and applies `alert_relabel_configs`, as for external Alertmanagers.
     public static List<Alert> labelled(TocsinFile.Read own, List<Alert> alerts) {
-        Labels external = own.externalLabels();
-        List<RelabelRule> rules = own.outgoing().alerting().relabel();
-        if (external.isEmpty() && rules.isEmpty()) {
-            return alerts;
-        }
-        return alerts.stream()
-                .flatMap(alert ->
-                        RelabelRule.apply(rules, Alertmanagers.full(alert, external))
-                                .filter(labels -> !labels.isEmpty())
-                                .map(alert::labelled)
-                                .stream())
-                .toList();
+        return AlertRelabeling.apply(
+                own.externalLabels(), own.outgoing().alerting().relabel(), alerts);
     }
 
     /// Alerts that the pipeline rejects are sent again after the resend delay.

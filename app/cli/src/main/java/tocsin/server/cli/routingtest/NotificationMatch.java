@@ -1,26 +1,26 @@
-package tocsin.server.replay;
+package tocsin.server.cli.routingtest;
 
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
-import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.unittest.Failure;
 import tocsin.rules.unittest.RuleTestFile.ExpectedNotification;
 import tocsin.rules.unittest.RuleTestFile.NotificationCheck;
 import tocsin.rules.unittest.RuleTestFile.Test;
+import tocsin.server.replay.VirtualPipeline;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// Compares a receiver's notifications with the expected ones, in order.
 record NotificationMatch(
         Test test,
-        PipelineConfig config,
+        BiFunction<String, Notification, String> render,
         NotificationCheck check,
         List<VirtualPipeline.Page> pages) {
 
@@ -103,8 +103,7 @@ record NotificationMatch(
         expected.resolved().ifPresent(all -> match("resolved", all, labels(sent, true), own));
         expected.texts()
                 .forEach((template, text) -> {
-                    String rendered =
-                            config.routeLabels().render(Map.of("text", template), sent).get("text");
+                    String rendered = render.apply(template, sent);
                     differ(template, Optional.of(text), rendered, own);
                 });
         if (!own.isEmpty()) {

@@ -1,4 +1,4 @@
-package tocsin.server.reload;
+package tocsin.server.files;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.Scopes;
@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Reads the rule files and route files that `tocsin.yml` gives to teams.
-final class TeamFiles {
+public final class TeamFiles {
 
     private TeamFiles() {}
 
-    static Stream<String> patterns(Scopes scopes) {
+    public static Stream<String> patterns(Scopes scopes) {
         return new TreeMap<>(scopes.teams())
                 .values().stream()
                         .flatMap(team ->

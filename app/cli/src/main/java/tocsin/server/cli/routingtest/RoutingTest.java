@@ -1,4 +1,4 @@
-package tocsin.server.replay;
+package tocsin.server.cli.routingtest;
 
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
@@ -6,6 +6,11 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.loop.VirtualLoop;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
+import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
+import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.GroupView;
 import tocsin.pipeline.PipelineConfig;
@@ -16,12 +21,18 @@ import tocsin.rules.unittest.RuleTestFile.InputSilence;
 import tocsin.rules.unittest.RuleTestFile.NotificationCheck;
 import tocsin.rules.unittest.RuleTestFile.Test;
 import tocsin.rules.unittest.RuleTestRun.Onward;
+import tocsin.server.replay.VirtualPipeline;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /// Sends a unit test's alerts through a virtual pipeline, and checks its assertions on groups,
 /// muting and notifications.
@@ -30,20 +41,53 @@ public final class RoutingTest implements Onward {
 
     private final Test test;
     private final VirtualLoop loop;
-    private final PipelineConfig config;
-    private final VirtualPipeline pipeline;
-    private final List<VirtualPipeline.Page> pages = new ArrayList<>();
 
-    /// Creates the pipeline and the test's silences.
+    private final VirtualPipeline pipeline;
+    private final List<Due> due = new ArrayList<>();
+    private Optional<Instant> renderingAt = Optional.empty();
+
+    /// A test without `tocsin.yml`. Even a receiver without integrations gets notifications.
+    public static RoutingTest of(Test test, VirtualLoop loop, PipelineConfig config) {
+        var pages = new ArrayList<VirtualPipeline.Page>();
+        Notifier capture =
+                about -> {
+                    pages.add(new VirtualPipeline.Page(loop.now(), "any", about));
+                    return new Delivery.Delivered(Map.of(), "");
+                };
+        List<Receiver> receivers =
+                config.receivers().stream().map(each -> withOneIntegration(each, capture)).toList();
+        return new RoutingTest(
+                test, loop, new VirtualPipeline(loop, config.withReceivers(receivers)), pages);
+    }
+
+    static Receiver withOneIntegration(Receiver receiver, Notifier notifier) {
+        List<Integration> configured = receiver.integrations();
+        boolean sendResolved =
+                configured.isEmpty() || configured.stream().anyMatch(Integration::sendResolved);
+        return new Receiver(
+                receiver.name(),
+                receiver.labels(),
+                List.of(new Integration("any", 0, sendResolved, notifier)));
+    }
+
+    /// Creates the test's silences.
     ///
+    /// @param pages to which the pipeline adds its notifications
     /// @throws IllegalArgumentException if a matcher is invalid
-    public RoutingTest(Test test, VirtualLoop loop, PipelineConfig config) {
+    RoutingTest(
+            Test test,
+            VirtualLoop loop,
+            VirtualPipeline pipeline,
+            List<VirtualPipeline.Page> pages) {
         this.test = test;
         this.loop = loop;
-        this.config = config;
-        this.pipeline =
-                new VirtualPipeline(
-                        loop, config, VirtualPipeline.Integrations.ONE_EACH, pages::add);
+        this.pipeline = pipeline;
+        for (GroupCheck check : test.routing().groupChecks()) {
+            at(check.evalTime(), failures -> look(check, failures));
+        }
+        for (NotificationCheck check : test.routing().notificationChecks()) {
+            at(check.to(), new NotificationMatch(test, this::render, check, pages)::into);
+        }
         var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "test");
         for (InputSilence silence : test.routing().silences()) {
             var matchers = new ArrayList<Matcher>();
@@ -63,39 +107,74 @@ public final class RoutingTest implements Onward {
 
     @Override
     public void step(Instant now) {
+        post(now, Duration.ZERO);
+    }
+
+    /// Posts the input alerts.
+    ///
+    /// @param margin is added to the time until they expire
+    void post(Instant now, Duration margin) {
         var posted = new ArrayList<Alert>();
         for (InputAlert input : test.routing().alerts()) {
-            input.at(test.start(), now, VALID).ifPresent(posted::add);
+            input.at(test.start(), now, VALID.plus(margin)).ifPresent(posted::add);
         }
+        // A sender does not repeat the end of an alert that has fired again.
+        var newest = new HashMap<Labels, Instant>();
+        posted.forEach(alert ->
+                newest.merge(
+                        alert.labels(),
+                        alert.startsAt(),
+                        BinaryOperator.maxBy(Instant::compareTo)));
+        posted.removeIf(alert ->
+                alert.isResolved(now) && !alert.startsAt().equals(newest.get(alert.labels())));
         if (!posted.isEmpty()) {
             pipeline.put(posted);
             loop.settle();
         }
     }
 
-    /// An assertion and its time.
-    private record Due(Instant at, Runnable look) {}
+    /// An action or assertion, and its time.
+    private record Due(Instant at, Consumer<List<Failure>> action) {}
+
+    /// Schedules an action, which may add failures, for a time after the start.
+    void at(Duration time, Consumer<List<Failure>> action) {
+        due.add(new Due(test.start().plus(time), action));
+        due.sort(Comparator.comparing(Due::at));
+    }
+
+    /// The time of the last action or assertion.
+    Instant end() {
+        return due.isEmpty() || due.getLast().at().isBefore(test.end())
+                ? test.end()
+                : due.getLast().at();
+    }
+
+    /// The time for templates. Expected texts are rendered after their notification was sent.
+    Instant templateTime() {
+        return renderingAt.orElse(loop.now());
+    }
+
+    private String render(String template, Notification sent) {
+        renderingAt = Optional.of(sent.now());
+        try {
+            return pipeline.pipeline()
+                    .config()
+                    .routeLabels()
+                    .render(Map.of("text", template), sent)
+                    .get("text");
+        } finally {
+            renderingAt = Optional.empty();
+        }
+    }
 
     @Override
     public List<Failure> check(Instant fromInclusive, Instant toExclusive) {
         var failures = new ArrayList<Failure>();
-        var due = new ArrayList<Due>();
-        for (GroupCheck check : test.routing().groupChecks()) {
-            due.add(new Due(test.start().plus(check.evalTime()), () -> look(check, failures)));
-        }
-        for (NotificationCheck check : test.routing().notificationChecks()) {
-            due.add(
-                    new Due(
-                            test.start().plus(check.to()),
-                            () ->
-                                    new NotificationMatch(test, config, check, pages)
-                                            .into(failures)));
-        }
-        due.removeIf(each -> each.at().isBefore(fromInclusive) || !each.at().isBefore(toExclusive));
-        due.sort(Comparator.comparing(Due::at));
         for (Due each : due) {
-            loop.advanceTo(each.at());
-            each.look().run();
+            if (!each.at().isBefore(fromInclusive) && each.at().isBefore(toExclusive)) {
+                loop.advanceTo(each.at());
+                each.action().accept(failures);
+            }
         }
         return failures;
     }

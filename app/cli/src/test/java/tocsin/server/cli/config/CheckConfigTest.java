@@ -1,0 +1,101 @@
+package tocsin.server.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import tocsin.server.cli.CliRun;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+final class CheckConfigTest {
+    private static final Map<String, String> FILES =
+            Map.of(
+                    "alertmanager.yml",
+                            """
+                            route: {receiver: pager}
+                            receivers:
+                              - name: pager
+                              - {name: phone, webhook_configs: [{url_file: absent.url}]}
+                            """,
+                    "tocsin.yml",
+                            """
+                            rule_files: [rules.yml]
+                            evaluation: {quarantine: true}
+                            scopes: {label: team, teams: {shop: {route_files: [shop.yml]}}}
+                            on_call:
+                              people: {ana: {notify: [{receiver: phone}]}}
+                              schedules:
+                                db: {fallback: phone, rotations: [{people: [ana], start: 2020-01-01 09:00, length: 1w}]}
+                            outbox: {receivers: {pager: {escalations: [{schedule: db, after: 0s}]}}}
+                            """,
+                    "rules.yml", "groups: [{name: g, rules: [{alert: Down, expr: up == 0}]}]",
+                    "shop.yml", "{route: {receiver: chat}, receivers: [{name: chat}]}",
+                    "web.yml", "http_server_config: {}");
+
+    @TempDir private Path folder;
+
+    private CliRun check(String right, String wrong, boolean strict) throws IOException {
+        for (var file : FILES.entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue().replace(right, wrong));
+        }
+        return CliRun.of(
+                "check-config",
+                folder.resolve("alertmanager.yml").toString(),
+                "--tocsin.config=" + folder.resolve("tocsin.yml"),
+                "--web.config.file=" + folder.resolve("web.yml"),
+                "--strict=" + strict);
+    }
+
+    @Test
+    void validFilesPassWithoutTheirSecrets() throws IOException {
+        CliRun ran = check("", "", true);
+
+        assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
+        assertThat(ran.out()).contains("1 rule groups", "1 schedules", "1 files of teams");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "receiver: phone,receiver: fone,tocsin.yml:5",
+        "up == 0,up ==,rules.yml:1",
+        "name: chat,name: other,shop.yml:1",
+        "http_server_config,http,web.yml:1"
+    })
+    void aMistakeInAnyFileFails(String right, String wrong, String place) throws IOException {
+        CliRun ran = check(right, wrong, false);
+
+        assertThat(ran.status()).isOne();
+        assertThat(ran.out()).contains(place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[rules.yml],[rule.yml],no file matches",
+        "outbox:,#,nothing pages schedule",
+        "webhook_configs: [{url_file: absent.url}],'',reaches no integration"
+    })
+    void aWarningFailsOnlyAStrictCheck(String right, String wrong, String warning)
+            throws IOException {
+        CliRun ran = check(right, wrong, false);
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.err()).contains("WARNING", warning);
+        assertThat(check(right, wrong, true).status()).isOne();
+    }
+
+    @Test
+    void theWrongCommandNamesTheRightOne() throws IOException {
+        check("", "", false);
+        String own = folder.resolve("tocsin.yml").toString();
+
+        assertThat(CliRun.of("check-config", own).out()).contains("--tocsin.config=");
+        assertThat(CliRun.of("check", "config", own).err()).contains("--tocsin.config=");
+    }
+}

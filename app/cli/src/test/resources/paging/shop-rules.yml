@@ -1,0 +1,1 @@
+groups: [{name: shop, rules: [{alert: NoOrders, expr: orders == 0}]}]

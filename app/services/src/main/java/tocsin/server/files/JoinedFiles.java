@@ -1,0 +1,100 @@
+package tocsin.server.files;
+
+import tocsin.config.RuleFiles;
+import tocsin.config.TocsinFile;
+import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.internal.OnCallConfig;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.rules.ExpressionSyntax;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.teams.CompiledDocument;
+import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
+import tocsin.server.teams.TeamSource;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a server would run from its files alone, with those of its teams. Unlike a server, this has
+/// no last valid version to fall back on, so a team's invalid file is an error.
+public record JoinedFiles(
+        ServerFiles server,
+        PipelineConfig pipeline,
+        OnCallConfig onCall,
+        List<RuleGroupSpec> teamRules) {
+    private record Accepted(List<TeamDocument> documents) implements TeamSource {
+        @Override
+        public Optional<Path> lastValidFolder() {
+            return Optional.empty();
+        }
+    }
+
+    /// Parses the files of teams, and applies their limits.
+    ///
+    /// @throws IllegalArgumentException with one line for each error
+    public static JoinedFiles of(ServerFiles files, ExpressionSyntax syntax) {
+        TocsinFile.Read own = files.own().settings();
+        var teams =
+                new TeamConfigs(
+                        new TeamConfigs.Server(
+                                files.routing(), files.rules(), own.scopes(), own.storages()),
+                        syntax,
+                        InstantSource.system());
+        var accepted = new ArrayList<TeamDocument>();
+        var errors = new ArrayList<String>();
+        teams.add(new Accepted(accepted));
+        for (TeamDocument document : files.teamFiles()) {
+            teams.check(teams.compile(document))
+                    .ifPresentOrElse(errors::add, () -> accepted.add(document));
+        }
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
+        }
+        TeamConfigs.InForce added = teams.update();
+        OnCallConfig onCall =
+                files.own()
+                        .onCall()
+                        .with(added.documents().stream().map(CompiledDocument::onCall).toList());
+        PipelineConfig pipeline =
+                files.routing().withFragments(added.fragments(), own.scopes()).pipeline();
+        return new JoinedFiles(
+                files,
+                pipeline.with(onCall.addTeamPolicies(pipeline.outbox())),
+                onCall,
+                added.groups());
+    }
+
+    /// The groups of the server and of its teams.
+    public List<RuleGroupSpec> rules() {
+        return Stream.concat(server.rules().stream(), teamRules.stream()).toList();
+    }
+
+    /// A warning for each pattern that matches nothing, as one does that is meant for another
+    /// machine.
+    public List<String> unmatchedPatterns(List<String> ruleFlags) {
+        return Stream.concat(
+                        server.own().ruleGlobs(ruleFlags).stream(),
+                        TeamFiles.patterns(settings().scopes()))
+                .filter(glob -> RuleFiles.find(List.of(glob), new Problems()).isEmpty())
+                .map(glob -> "no file matches " + glob)
+                .toList();
+    }
+
+    /// What is meant to notify somebody and cannot.
+    public List<DeadEnd> deadEnds() {
+        return ConfiguredReach.deadEnds(
+                pipeline.route(),
+                ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall));
+    }
+
+    /// The settings of `tocsin.yml`.
+    public TocsinFile.Read settings() {
+        return server.own().settings();
+    }
+}
