@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /// `backup`: downloads an archive, which gets its name only after it has been verified.
@@ -24,7 +26,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     private final Globals globals;
 
-    @Parameters(paramLabel = "FILE", description = "The ZIP archive to write.")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The ZIP archive to write; with --keep, its directory.")
     Path file = Path.of("");
 
     @Option(names = "--samples", description = "Include the samples of the embedded store.")
@@ -33,12 +37,31 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Replace the file if it exists.")
     boolean force;
 
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description = "Name the archive after the time, and keep only this many such archives.")
+    Optional<Integer> keep = Optional.empty();
+
     public BackupCommand(Globals globals) {
         this.globals = globals;
     }
 
     @Override
     public Integer call() {
+        if (keep.isEmpty()) {
+            write(file);
+            return 0;
+        }
+        var archives = new ArchiveFolder(file, keep.get());
+        Path newest = archives.next(Instant.now());
+        write(newest);
+        archives.prune(newest)
+                .forEach(old -> globals.streams().out().print("Deleted " + old + "\n"));
+        return 0;
+    }
+
+    private void write(Path file) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new CommandException(file + " is not a regular file");
         }
@@ -46,16 +69,15 @@ public final class BackupCommand implements Callable<Integer> {
             throw new CommandException(file + " exists; use --force to replace it");
         }
         try {
-            Manifest manifest = download();
+            Manifest manifest = download(file);
             globals.streams().out().print("Wrote " + file + " (" + manifest.summary() + ")\n");
-            return 0;
         } catch (IOException e) {
             throw new CommandException(
                     "cannot back up to " + file + ": " + CommandFiles.describe(e));
         }
     }
 
-    private Manifest download() throws IOException {
+    private Manifest download(Path file) throws IOException {
         Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
         Path partial = Files.createTempFile(directory, "tocsin-backup-", ".partial");
         partial.toFile().deleteOnExit();
