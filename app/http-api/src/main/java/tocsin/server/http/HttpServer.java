@@ -54,6 +54,17 @@ public final class HttpServer implements AutoCloseable {
             Collection<Object> resources,
             PrometheusRegistry metrics)
             throws Exception {
+        return start(settings, security, resources, metrics, () -> {});
+    }
+
+    /// Starts a server whose addresses are in use until `beforeListening` has run.
+    public static HttpServer start(
+            HttpSettings settings,
+            WebSecurity security,
+            Collection<Object> resources,
+            PrometheusRegistry metrics,
+            Runnable beforeListening)
+            throws Exception {
         var environment =
                 new Environment(
                         "tocsin",
@@ -100,10 +111,18 @@ public final class HttpServer implements AutoCloseable {
         var router =
                 new FastPathRouter(
                         settings.prefix(), handlers, roles, olderMembers, deadlines, bodies);
-        Server jetty = new JettyFactory(settings, security, router, metrics).build(environment);
+        var factory = new JettyFactory(settings, security, router, metrics);
+        Server jetty = factory.build(environment);
         wrappers.forEach(jetty::insertHandler);
         jetty.insertHandler(new TeamReceiverGuard(settings.prefix()));
         jetty.start();
+        try {
+            beforeListening.run();
+            factory.listen(jetty, environment.metrics());
+        } catch (Exception e) {
+            jetty.stop();
+            throw e;
+        }
         return new HttpServer(jetty);
     }
 

@@ -13,6 +13,7 @@ import io.dropwizard.util.Duration;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
@@ -91,19 +92,28 @@ final class JettyFactory extends AbstractServerFactory {
                         environment.getApplicationContext(),
                         environment.getJerseyServletContainer(),
                         environment.metrics());
-        for (InetSocketAddress address : settings.listen()) {
-            // A connector that is given the thread pool stops it while the others still use it.
-            server.addConnector(
-                    connector(address)
-                            .build(server, environment.metrics(), address.toString(), null));
-        }
-        server.addBean(connections(server));
+
         router.setHandler(application);
         var paths = new PathNormalizer(settings.prefix(), router);
         var guarded = new CrossSiteFilter(settings.prefix(), security, security.guard(paths));
         var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
         server.setHandler(addGracefulHandler(new UnreadBodies(clients)));
         return server;
+    }
+
+    /// Opens the ports of a started server. Jetty would bind them first, and leave connections
+    /// unanswered while the application starts.
+    void listen(Server server, MetricRegistry metrics) throws Exception {
+        for (InetSocketAddress address : settings.listen()) {
+            // A connector that is given the thread pool stops it while the others still use it.
+            server.addConnector(
+                    connector(address).build(server, metrics, address.toString(), null));
+        }
+        server.addManaged(connections(server));
+        for (Connector connector : server.getConnectors()) {
+            server.manage(connector);
+            connector.start();
+        }
     }
 
     /// Removes Dropwizard's limit on virtual threads. With it, I/O callbacks would queue behind the

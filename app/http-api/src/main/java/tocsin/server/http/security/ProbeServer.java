@@ -6,20 +6,27 @@ import com.codahale.metrics.health.HealthCheckRegistry;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.AbstractConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+import tocsin.server.http.WebSecurity;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.Set;
 
 /// Serves liveness and readiness over plain HTTP, for probes that cannot authenticate. It is a
 /// separate server, so no other route can be reached through it.
@@ -39,19 +46,41 @@ public final class ProbeServer implements AutoCloseable {
     /// @throws IOException if the address cannot be bound
     public static ProbeServer start(InetSocketAddress address, HealthCheckRegistry readiness)
             throws IOException {
+        return listen(address, Optional.empty(), new Probes(readiness));
+    }
+
+    /// Stands in for a server that is starting. It is alive, and all other requests get 503.
+    ///
+    /// @throws IOException if the address cannot be bound
+    public static ProbeServer whileStarting(
+            InetSocketAddress address, String prefix, WebSecurity security) throws IOException {
+        return listen(address, security.tls(), new Starting(prefix, security.guard(new Alive())));
+    }
+
+    private static ProbeServer listen(
+            InetSocketAddress address, Optional<SslContextFactory.Server> tls, Handler handler)
+            throws IOException {
         var threads = new QueuedThreadPool(MAX_THREADS, 2);
         threads.setName("probes");
         var server = new Server(threads);
         var http = new HttpConfiguration();
         http.setSendServerVersion(false);
-        var connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
+        // No SNI host check, because probes connect by IP address.
+        http.addCustomizer(new SecureRequestCustomizer(false));
+        var connector =
+                new ServerConnector(
+                        server,
+                        0,
+                        1,
+                        AbstractConnectionFactory.getFactories(
+                                tls.orElse(null), new HttpConnectionFactory(http)));
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         connector.setIdleTimeout(IDLE_TIMEOUT_MILLIS);
         connector.open();
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
-        server.setHandler(new Probes(readiness));
+        server.setHandler(handler);
         LifeCycle.start(server);
         return new ProbeServer(connector);
     }
@@ -64,6 +93,43 @@ public final class ProbeServer implements AutoCloseable {
     @Override
     public void close() {
         LifeCycle.stop(connector.getServer());
+    }
+
+    private static boolean respond(int status, Response response, Callback callback) {
+        response.setStatus(status);
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");
+        Content.Sink.write(response, true, HttpStatus.getMessage(status), callback);
+        return true;
+    }
+
+    private static final class Starting extends Handler.Wrapper {
+        private final String path;
+
+        Starting(String prefix, Handler alive) {
+            super(alive);
+            path = prefix + "/-/healthy";
+        }
+
+        @Override
+        public boolean handle(Request request, Response response, Callback callback)
+                throws Exception {
+            // With the header, a probe waits for the start, but unlike /-/ready accepts a full
+            // disk.
+            boolean isLiveness =
+                    Set.of("GET", "HEAD").contains(request.getMethod())
+                            && path.equals(Request.getPathInContext(request))
+                            && !request.getHeaders().contains("X-Tocsin-Probe", "started");
+            return isLiveness
+                    ? super.handle(request, response, callback)
+                    : respond(503, response, callback);
+        }
+    }
+
+    private static final class Alive extends Handler.Abstract {
+        @Override
+        public boolean handle(Request request, Response response, Callback callback) {
+            return respond(200, response, callback);
+        }
     }
 
     private static final class Probes extends Handler.Abstract {
@@ -81,10 +147,7 @@ public final class ProbeServer implements AutoCloseable {
                         case "GET /-/ready", "HEAD /-/ready" -> isReady() ? 200 : 503;
                         default -> 404;
                     };
-            response.setStatus(status);
-            response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");
-            Content.Sink.write(response, true, HttpStatus.getMessage(status), callback);
-            return true;
+            return respond(status, response, callback);
         }
 
         private boolean isReady() {
