@@ -19,8 +19,10 @@ import tocsin.server.wiring.Assembly;
 import tocsin.version.Version;
 
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +98,9 @@ public final class Main {
                 .log("Starting Tocsin");
         Signals signals = Signals.listen();
         try (var lifecycle = new Lifecycle()) {
-            Assembly assembly = Assembly.open(options, lifecycle);
+            Instant began =
+                    Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
+            Assembly assembly = Assembly.open(options, lifecycle, began);
             untilStopped(signals, assembly, options.reloadInterval());
             LOG.info("Received shutdown signal, exiting gracefully...");
         } catch (StartException e) {

@@ -1,5 +1,7 @@
 package tocsin.files;
 
+import tocsin.files.internal.FileSnapshot;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ public final class Globs {
     /// @param folder the base of relative patterns
     /// @throws IOException for an unreadable directory, an invalid pattern or too many files
     public static List<Path> matching(String glob, Path folder) throws IOException {
-        return matching(glob, folder, MOST);
+        return FileSnapshot.matching(glob, folder, () -> matching(glob, folder, MOST));
     }
 
     static List<Path> matching(String glob, Path folder, int most) throws IOException {

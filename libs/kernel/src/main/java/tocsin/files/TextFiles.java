@@ -1,5 +1,7 @@
 package tocsin.files;
 
+import tocsin.files.internal.FileSnapshot;
+
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +30,10 @@ public final class TextFiles {
     ///
     /// @throws IOException if it has more than 64 MiB, or more than a sixteenth of the heap
     public static byte[] bytes(Path file) throws IOException {
+        return FileSnapshot.content(file, () -> fromDisk(file));
+    }
+
+    private static byte[] fromDisk(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
             if (content.length > MAX_BYTES) {

@@ -16,7 +16,6 @@ import tocsin.metering.internal.RequestMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -100,10 +99,11 @@ public final class GoTemplates implements Templates {
 
     private static String read(Path file) throws TemplateException {
         try {
-            if (Files.size(file) > MAX_FILE_BYTES) {
+            byte[] content = TextFiles.bytes(file);
+            if (content.length > MAX_FILE_BYTES) {
                 throw new TemplateException(file + ": is larger than " + MAX_FILE_BYTES + " bytes");
             }
-            return Bytes.decode(TextFiles.bytes(file));
+            return Bytes.decode(content);
         } catch (IOException e) {
             throw new TemplateException("open " + file + ": " + e.getMessage());
         }

@@ -21,6 +21,7 @@ import java.util.SequencedMap;
 /// @param configFile `alertmanager.yml`
 /// @param tocsinConfig `tocsin.yml`, if given
 /// @param reloadInterval how often to check the files for changes; zero for never
+/// @param keepLastValid whether to start from a saved copy if the files are invalid
 /// @param rules rule file globs, in addition to those in `tocsin.yml`
 /// @param kubernetes the directories with converted Kubernetes objects
 /// @param alertmanagers the queue limits for external Alertmanagers
@@ -30,6 +31,7 @@ public record Options(
         Path configFile,
         Optional<Path> tocsinConfig,
         Duration reloadInterval,
+        boolean keepLastValid,
         List<String> rules,
         List<Path> kubernetes,
         Alerting alerting,

@@ -54,6 +54,14 @@ public class ServerFlags {
     Duration reloadInterval = Duration.ZERO;
 
     @Option(
+            names = "--config.keep-last-valid",
+            negatable = true,
+            description =
+                    "Copy valid configuration files to the data directory. While they are invalid,"
+                            + " start with that copy and raise an alert.")
+    boolean keepLastValid;
+
+    @Option(
             names = "--log.level",
             paramLabel = "LEVEL",
             description = "Minimum log level: debug, info, warn or error.")
@@ -158,6 +166,7 @@ public class ServerFlags {
                 Path.of(configFile),
                 path(tocsinConfig),
                 reloadInterval,
+                keepLastValid,
                 List.copyOf(rules),
                 kubernetes.stream().map(Path::of).toList(),
                 alerting.alerting(),

@@ -96,7 +96,7 @@ public final class LoadRecorder {
     }
 
     /// Viewers may read rules, but an error in another file could quote what they may not.
-    private static String errors(String report, Set<Path> ruleFiles) {
+    static String errors(String report, Set<Path> ruleFiles) {
         return report.lines()
                 .filter(line -> line.contains(": ") && !line.startsWith(" "))
                 .map(line ->

@@ -3,6 +3,7 @@ package tocsin.server.reload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.files.internal.FileSnapshot;
 import tocsin.server.environment.AlertmanagersPart;
 import tocsin.server.http.ControlPages;
 import tocsin.server.member.Member;
@@ -23,8 +24,10 @@ public final class Reloader implements ControlPages.Reloading {
     private final Member member;
     private final Followers followers;
     private final LoadRecorder loads;
+    private final SavedSnapshot saved;
     private final ReentrantLock loading = new ReentrantLock();
     private volatile boolean started;
+    private volatile Optional<String> errors = Optional.empty();
 
     /// The components outside the member that follow the configuration.
     public record Followers(
@@ -34,17 +37,25 @@ public final class Reloader implements ControlPages.Reloading {
             SelfScraping scraping,
             Consumer<Configuration> rollbackWarnings) {}
 
-    public Reloader(ConfigReader reader, Member member, Followers followers, LoadRecorder loads) {
+    public Reloader(
+            ConfigReader reader,
+            Member member,
+            Followers followers,
+            LoadRecorder loads,
+            SavedSnapshot saved) {
         this.reader = reader;
         this.member = member;
         this.followers = followers;
         this.loads = loads;
+        this.saved = saved;
     }
 
     /// Allows reloads, once the member has started with its first configuration.
-    public void started() {
+    public void started(FileSnapshot first) {
+        saved.deleteIfDisabled();
+        saved.replace(first);
         loads.started();
-        followers.rollbackWarnings().accept(member.config().current());
+        first.run(() -> followers.rollbackWarnings().accept(member.config().current()));
         started = true;
     }
 
@@ -63,9 +74,12 @@ public final class Reloader implements ControlPages.Reloading {
     public Optional<String> reloadOrLog() {
         loading.lock();
         try {
-            apply(reader.read());
+            var files = new FileSnapshot();
+            apply(files.call(reader::read));
+            saved.replace(files);
             loads.loaded();
-            return Optional.empty();
+            errors = Optional.empty();
+            return errors;
         } catch (StartException e) {
             String error = String.valueOf(e.getMessage());
             reader.refuse();
@@ -75,10 +89,16 @@ public final class Reloader implements ControlPages.Reloading {
                     .log(
                             "Loading configuration file failed; the previous configuration stays"
                                     + " active");
-            return Optional.of(error);
+            errors = Optional.of(error);
+            return errors;
         } finally {
             loading.unlock();
         }
+    }
+
+    /// The errors of the last reload, if it failed.
+    Optional<String> errors() {
+        return errors;
     }
 
     private void apply(Configuration read) throws StartException {

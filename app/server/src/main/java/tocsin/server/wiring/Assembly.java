@@ -4,6 +4,7 @@ import com.codahale.metrics.health.HealthCheckRegistry;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.files.internal.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
@@ -36,15 +37,18 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.rules.RoutedStorages.Served;
+import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.metrics.LoopMetrics;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.metrics.SelfScrape;
 import tocsin.server.metrics.SelfScraping;
 import tocsin.server.metrics.TeamMetrics;
+import tocsin.server.reload.ConfigMonitor;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.LoadRecorder;
 import tocsin.server.reload.Reloader;
 import tocsin.server.reload.RollbackWarnings;
+import tocsin.server.reload.SavedSnapshot;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.StoragesPart;
@@ -69,10 +73,39 @@ public final class Assembly {
     /// Opens a member; its components are registered with `lifecycle`, even if this fails.
     public static Assembly open(Options options, Lifecycle lifecycle)
             throws StartException, InterruptedException {
+        return open(options, lifecycle, Instant.now());
+    }
+
+    /// Opens a member whose start began earlier, with that of its process.
+    public static Assembly open(Options options, Lifecycle lifecycle, Instant began)
+            throws StartException, InterruptedException {
+        // Some mistakes show only when a component opens, so the whole start is repeated.
+        return SavedSnapshot.ofConfiguration(options)
+                .start(files -> {
+                    Lifecycle attempt = lifecycle.opened("member", new Lifecycle());
+                    try {
+                        return assemble(options, attempt, began, files);
+                    } catch (StartException e) {
+                        try (attempt) {
+                            throw e;
+                        }
+                    }
+                });
+    }
+
+    private static Assembly assemble(
+            Options options, Lifecycle lifecycle, Instant began, FileSnapshot files)
+            throws StartException, InterruptedException {
+        boolean isFromCopy = !files.contents().isEmpty();
         var registry = new PrometheusRegistry();
         var process = new ProcessMetrics(registry, Version.TOCSIN, Version.ALERTMANAGER);
         Network network = lifecycle.opened("network", Networks.forReceivers());
-        WebSecurity security = WebSetup.security(options, network, registry);
+        WebSecurity security =
+                SavedSnapshot.ofWebConfiguration(options)
+                        .start(web ->
+                                web.call(() -> WebSetup.security(options, network, registry)));
+        var slowStart =
+                lifecycle.opened("slow start", SlowStart.watch(options.web(), security, began));
         String external = WebSetup.externalUrl(options, security.tls().isPresent());
         var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
         MemberSettings settings = SettingsFromFlags.of(options, external, budget);
@@ -80,7 +113,7 @@ public final class Assembly {
         // Locked and checked first, because loading rule files can write to the data directory.
         DataDirectory home = lifecycle.opened("home", DataDirectory.open(settings.directory()));
         var reader = new ConfigReader(options, external, network, process);
-        Configuration first = reader.readFirst();
+        Configuration first = files.call(reader::readFirst);
         reader.accepted(first);
 
         var config = new ActiveConfiguration(first, settings, InstantSource.system());
@@ -140,10 +173,8 @@ public final class Assembly {
                                         new RollbackWarnings(settings.directory())
                                                 .write(loaded, options.configFile())),
                         new LoadRecorder(
-                                reader,
-                                config,
-                                environment.history().disk(),
-                                member.mesh().self()));
+                                reader, config, environment.history().disk(), member.mesh().self()),
+                        SavedSnapshot.ofConfiguration(options));
         var routes =
                 new HttpRoutes(
                         options,
@@ -170,7 +201,9 @@ public final class Assembly {
                         new ControlPages(
                                 reloader, readiness, () -> StalledLoops.now(console.loops())));
         member.awaitPeers();
-        HttpServer http = lifecycle.opened("http", WebSetup.listen(web, security, pages, registry));
+        HttpServer http =
+                lifecycle.opened(
+                        "http", WebSetup.listen(web, security, pages, registry, slowStart::close));
         if (options.web().probeListen().isPresent()) {
             lifecycle.opened(
                     "probes", WebSetup.probes(options.web().probeListen().get(), readiness));
@@ -180,7 +213,13 @@ public final class Assembly {
         scraping.start(
                 new SelfScrape(registry, "tocsin", instance.toString()), first.own().selfScrape());
         member.start(served, shadowRules::rulesLoaded);
-        reloader.started();
+        reloader.started(files);
+        if (isFromCopy) {
+            // Metrics, the status page and explanations then report the current files' errors.
+            reloader.reloadOrLog();
+        }
+        var alerts = new RuleAlertSink(member.pipeline(), config::own, outputs);
+        lifecycle.opened("config monitor", ConfigMonitor.start(options, reloader, alerts));
         http.addresses().forEach(address -> WebSetup.announce(address, security));
         return new Assembly(reloader, http);
     }

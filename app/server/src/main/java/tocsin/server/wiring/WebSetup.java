@@ -78,11 +78,12 @@ final class WebSetup {
             HttpSettings settings,
             WebSecurity security,
             List<Object> pages,
-            PrometheusRegistry metrics)
+            PrometheusRegistry metrics,
+            Runnable beforeListening)
             throws StartException {
 
         try {
-            return HttpServer.start(settings, security, pages, metrics);
+            return HttpServer.start(settings, security, pages, metrics, beforeListening);
         } catch (Exception e) {
             throw new StartException(
                     "cannot listen on "
@@ -107,7 +108,7 @@ final class WebSetup {
         }
     }
 
-    private static InetSocketAddress socketAddress(HostPort address) {
+    static InetSocketAddress socketAddress(HostPort address) {
         return address.isEveryInterface()
                 ? new InetSocketAddress(address.port())
                 : new InetSocketAddress(address.host(), address.port());

@@ -12,6 +12,7 @@ import tocsin.config.web.ServerTls;
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
+import tocsin.files.internal.FileSnapshot;
 import tocsin.http.FileVersion;
 import tocsin.server.http.RouteTokens;
 import tocsin.server.http.WebSecurity;
@@ -70,7 +71,8 @@ public final class LiveWebConfig implements WebSecurity {
     /// @throws IllegalArgumentException with one error on each line
     public static LiveWebConfig open(
             Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
-        String fileVersion = FileVersion.of(file);
+        // After a start from a copy, the first request tries the file and reports its errors.
+        String fileVersion = FileSnapshot.supplies(file) ? "" : FileVersion.of(file);
         LoadedWebConfig loaded = LoadedWebConfig.load(file, LiveWebConfig::warn);
         try {
             return new LiveWebConfig(file, fileVersion, loaded, environment, registry);

@@ -1,0 +1,131 @@
+package tocsin.server.reload;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.files.internal.FileSnapshot;
+import tocsin.server.flags.Options;
+import tocsin.server.member.environment.StartException;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/// The last valid version of a configuration, in the data directory.
+public final class SavedSnapshot {
+    private static final Logger LOG = LoggerFactory.getLogger(SavedSnapshot.class);
+
+    private final Path file;
+    private final boolean enabled;
+
+    /// A step of the start that reads configuration files. If it fails, it can be run again.
+    @FunctionalInterface
+    public interface Start<T> {
+        T from(FileSnapshot files) throws StartException, InterruptedException;
+    }
+
+    private SavedSnapshot(Options options, String name, boolean isUsed) {
+        this.file = options.storage().path().resolve("last-valid-config").resolve(name);
+        this.enabled = isUsed && options.keepLastValid();
+    }
+
+    /// The copy of all files that a reload reads.
+    public static SavedSnapshot ofConfiguration(Options options) {
+        return new SavedSnapshot(options, "files.json", true);
+    }
+
+    /// The copy of the web configuration, which changes independently of the others.
+    public static SavedSnapshot ofWebConfiguration(Options options) {
+        return new SavedSnapshot(options, "web.json", options.web().configFile().isPresent());
+    }
+
+    /// Starts from the current files, or else from the saved ones.
+    ///
+    /// @throws StartException the failure with the current files, if both fail
+    public <T> T start(Start<T> start) throws StartException, InterruptedException {
+        try {
+            return start.from(new FileSnapshot());
+        } catch (StartException failure) {
+            FileSnapshot saved = read().orElseThrow(() -> failure);
+            LOG.atError()
+                    .addKeyValue("err", failure.getMessage())
+                    .log("Starting failed; trying the last valid configuration");
+            try {
+                return start.from(saved);
+            } catch (StartException e) {
+                LOG.atError()
+                        .addKeyValue("err", e.getMessage())
+                        .log("Starting with the last valid configuration failed too");
+                throw failure;
+            }
+        }
+    }
+
+    private Optional<FileSnapshot> read() {
+        if (!enabled || !Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(
+                    new ObjectMapper()
+                            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                            .readValue(file.toFile(), FileSnapshot.class));
+        } catch (IOException e) {
+            // A parser's message could quote a secret.
+            LOG.atError()
+                    .addKeyValue("file", file)
+                    .addKeyValue("err", e instanceof JacksonException ? "the file is damaged" : e)
+                    .log("Reading the last valid configuration failed");
+            return Optional.empty();
+        }
+    }
+
+    /// Deletes a copy that is no longer updated, so that no later start uses it.
+    void deleteIfDisabled() {
+        try {
+            if (!enabled) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("err", e)
+                    .log("Deleting the last valid configuration failed");
+        }
+    }
+
+    /// Replaces the copy. A failure is only logged, because valid files must load on a full disk.
+    void replace(FileSnapshot valid) {
+        try {
+            if (enabled) {
+                write(valid);
+            }
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("err", e)
+                    .log("Saving the last valid configuration failed");
+        }
+    }
+
+    private void write(FileSnapshot valid) throws IOException {
+        // Only its owner can read a temporary file.
+        Path draft =
+                Files.createTempFile(Files.createDirectories(file.resolveSibling("")), "draft", "");
+        try (var channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            new ObjectMapper().writeValue(draft.toFile(), valid);
+            channel.force(true);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package tocsin.server.wiring;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.server.flags.Options;
+import tocsin.server.http.HttpSettings;
+import tocsin.server.http.WebSecurity;
+import tocsin.server.http.security.ProbeServer;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Answers liveness probes on the member's ports during a slow start, so that it is not restarted.
+final class SlowStart implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowStart.class);
+
+    /// An ordinary start keeps its ports closed, because scripts and load balancers take an open
+    /// port for a started member. The Prometheus Operator's probe allows about 100 seconds.
+    private static final Duration AFTER = Duration.ofSeconds(20);
+
+    private final List<ProbeServer> servers = new ArrayList<>();
+    private boolean closed;
+
+    private SlowStart() {}
+
+    static SlowStart watch(Options.Web web, WebSecurity security, Instant began) {
+        var start = new SlowStart();
+        long wait = Duration.between(Instant.now(), began.plus(AFTER)).toMillis();
+        if (wait > 0) {
+            CompletableFuture.delayedExecutor(
+                            wait, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .execute(() -> start.open(web, security));
+        } else {
+            // CPU is short, so the rest of the start must not compete for it.
+            start.open(web, security);
+        }
+        return start;
+    }
+
+    private synchronized void open(Options.Web web, WebSecurity security) {
+        if (closed) {
+            return;
+        }
+        HttpSettings settings = WebSetup.settings(web);
+        settings.listen().forEach(address -> listen(address, settings.prefix(), security));
+        web.probeListen()
+                .ifPresent(
+                        address -> listen(WebSetup.socketAddress(address), "", WebSecurity.OPEN));
+    }
+
+    private void listen(InetSocketAddress address, String prefix, WebSecurity security) {
+        try {
+            servers.add(ProbeServer.whileStarting(address, prefix, security));
+            LOG.atInfo()
+                    .addKeyValue("port", servers.getLast().port())
+                    .log("Still starting; answering liveness probes meanwhile");
+        } catch (IOException e) {
+            // Either systemd holds the socket, or the start will fail with the same error.
+            LOG.atInfo()
+                    .addKeyValue("err", e.getMessage())
+                    .log("Still starting, and cannot answer liveness probes meanwhile");
+        }
+    }
+
+    /// Frees the ports.
+    @Override
+    public synchronized void close() {
+        closed = true;
+        servers.forEach(ProbeServer::close);
+        servers.clear();
+    }
+}

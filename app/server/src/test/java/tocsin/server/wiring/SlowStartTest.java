@@ -1,0 +1,106 @@
+package tocsin.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.testkit.Await.eventually;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.ports.FreePort;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.testkit.SelfSignedKey;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.concurrent.FutureTask;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+@Tag("long")
+class SlowStartTest {
+    private static final SelfSignedKey KEY = SelfSignedKey.generate("localhost", "dns:localhost");
+
+    @TempDir Path root;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void aStartingMemberIsAliveButNotReady(String scheme) throws Exception {
+        // The start waits until the test writes to this pipe.
+        Path config = root.resolve("alertmanager.yml");
+        assertThat(new ProcessBuilder("mkfifo", config.toString()).start().waitFor()).isZero();
+        String web = "localhost:" + FreePort.find();
+        String probes = "localhost:" + FreePort.find();
+        var request =
+                (CommandLineReader.Request.Serve)
+                        CommandLineReader.read(
+                                "--config.file=" + config,
+                                "--storage.path=" + root.resolve("data"),
+                                "--cluster.listen-address=",
+                                "--web.config.file=" + webConfig(scheme),
+                                "--web.route-prefix=/am",
+                                "--web.listen-address=" + web,
+                                "--web.probe-listen-address=" + probes);
+        String[] bases = {scheme + "://" + web + "/am", "http://" + probes};
+        try (var lifecycle = new Lifecycle()) {
+            var start =
+                    new FutureTask<>(
+                            () -> Assembly.open(request.options(), lifecycle, Instant.EPOCH));
+            Thread.ofPlatform().daemon().start(start);
+            for (String base : bases) {
+                eventually(() -> assertThat(status(base + "/-/healthy", "none")).isEqualTo(200));
+                assertThat(status(base + "/-/healthy", "started")).isEqualTo(503);
+                assertThat(status(base + "/-/ready", "none")).isEqualTo(503);
+                assertThat(status(base + "/api/v2/alerts", "none")).isEqualTo(503);
+            }
+
+            Files.writeString(config, "{route: {receiver: a}, receivers: [{name: a}]}");
+            start.get();
+
+            for (String base : bases) {
+                assertThat(status(base + "/-/healthy", "started")).isEqualTo(200);
+                assertThat(status(base + "/-/ready", "none")).isEqualTo(200);
+            }
+        }
+    }
+
+    private Path webConfig(String scheme) throws Exception {
+        Files.writeString(root.resolve("cert"), pem("CERTIFICATE", KEY.certificate().getEncoded()));
+        Files.writeString(root.resolve("key"), pem("PRIVATE KEY", KEY.key().getEncoded()));
+        return Files.writeString(
+                root.resolve("web.yml"),
+                scheme.equals("https")
+                        ? "tls_server_config: {cert_file: cert, key_file: key}"
+                        : "{}");
+    }
+
+    private static String pem(String type, byte[] content) {
+        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                .formatted(type, Base64.getMimeEncoder().encodeToString(content));
+    }
+
+    private static int status(String url, String probe) throws Exception {
+        var trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("member", KEY.certificate());
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        try (var client = HttpClient.newBuilder().sslContext(tls).build()) {
+            var request = HttpRequest.newBuilder(URI.create(url)).header("X-Tocsin-Probe", probe);
+            return client.send(request.build(), BodyHandlers.discarding()).statusCode();
+        }
+    }
+}
