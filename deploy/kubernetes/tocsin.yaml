@@ -8,14 +8,14 @@ metadata:
   name: tocsin
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: tocsin
-      app.kubernetes.io/instance: tocsin
+      app.kubernetes.io/instance: "tocsin"
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: 9093}, {port: 9094}]
@@ -23,9 +23,8 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: tocsin
-              app.kubernetes.io/instance: tocsin
+              app.kubernetes.io/instance: "tocsin"
     - ports: [{port: 9093}]
-
 ---
 # Source: tocsin/templates/disruption.yaml
 apiVersion: policy/v1
@@ -34,7 +33,7 @@ metadata:
   name: tocsin
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -42,8 +41,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: tocsin
-      app.kubernetes.io/instance: tocsin
-
+      app.kubernetes.io/instance: "tocsin"
 ---
 # Source: tocsin/templates/config.yaml
 # Members reload changed files. An invalid one is logged, and the previous configuration stays active.
@@ -53,7 +51,7 @@ metadata:
   name: tocsin-config
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 stringData:
@@ -75,11 +73,10 @@ metadata:
   name: tocsin-rules
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 data: {}
-
 ---
 # Source: tocsin/templates/service.yaml
 # Resolves to every member, for peer discovery and scraping.
@@ -89,7 +86,7 @@ metadata:
   name: tocsin
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/component: members
@@ -99,7 +96,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
   ports:
     - {name: http, port: 9093, targetPort: http}
     - {name: mesh-tcp, port: 9094, targetPort: mesh-tcp, protocol: TCP}
@@ -112,16 +109,15 @@ metadata:
   name: tocsin-web
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   selector:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
   ports:
     - {name: http, port: 9093, targetPort: http}
-
 ---
 # Source: tocsin/templates/members.yaml
 apiVersion: apps/v1
@@ -130,7 +126,7 @@ metadata:
   name: tocsin
   labels:
     app.kubernetes.io/name: tocsin
-    app.kubernetes.io/instance: tocsin
+    app.kubernetes.io/instance: "tocsin"
     app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/managed-by: Helm
 spec:
@@ -141,7 +137,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: tocsin
-      app.kubernetes.io/instance: tocsin
+      app.kubernetes.io/instance: "tocsin"
   template:
     metadata:
       labels:
@@ -191,6 +187,7 @@ spec:
             - --config.file=/etc/tocsin/alertmanager.yml
             - --tocsin.config=/etc/tocsin/tocsin.yml
             - --config.auto-reload-interval=15s
+            - --config.keep-last-valid
             - --storage.path=/data
             - --storage.samples.retention-size=6442450944
             - --cluster.advertise-address=[$(POD_IP)]:9094
@@ -206,9 +203,9 @@ spec:
             - {name: mesh-tcp, containerPort: 9094, protocol: TCP}
           # The Service still routes here for a few seconds, and not every client retries.
           lifecycle: {preStop: {sleep: {seconds: 5}}}
-          # Loading a large data directory can take minutes.
+          # A member that starts slowly is healthy meanwhile, except for a probe with the header.
           startupProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 2, failureThreshold: 150}
-          readinessProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 5, timeoutSeconds: 3}
+          readinessProbe: {httpGet: {path: /-/healthy, port: http, httpHeaders: [{name: X-Tocsin-Probe, value: started}]}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:
             limits:

@@ -11,3 +11,4 @@ serviceMonitor:
 prometheusRules: {enabled: true, selector: "team in (a,b)", interval: 2s}
 reloadInterval: 2s
 extraEnv: [{name: TZ, value: UTC}]
+backup: {enabled: true, httpConfigSecret: web}

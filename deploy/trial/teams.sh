@@ -59,9 +59,6 @@ expect_pages() { # description, new lines...
 teams() {
   echo "== two teams"
   follow_tutorial
-  # `cluster down` ends it.
-  inside "$java" -XX:TieredStopAtLevel=1 "$here/Pages.java" "${sink%:*}" "${sink#*:}" >"$work/pages" 2>"$work/pages.log" &
-  disown
   refresh_queues
   set_url shop pager trial-secret-1
   set_url bank chat bank

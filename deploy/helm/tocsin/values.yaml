@@ -4,6 +4,11 @@
 
 # Three members tolerate the loss of one.
 replicas: 3
+# How long a rollout waits after each pod is ready. Default: 0, or 30 with storage.emptyDir.
+minReadySeconds: null
+
+# Replaces the release's name in the names of objects. It cannot change after the install.
+fullnameOverride: ""
 
 image:
   repository: tocsin
@@ -17,6 +22,13 @@ alertmanager:
     receiver: default
   receivers:
     - name: default
+
+# Notification templates by file name, in /etc/tocsin. They are added to `templates` of the value above.
+templates: {}             # slack.tmpl: '{{ define "title" }}...{{ end }}'
+
+# Members copy valid configuration files, with any secrets in them, to their volumes.
+# While the files are invalid, they start with that copy and raise TocsinConfigInvalid.
+keepLastValidConfig: true
 
 # The contents of tocsin.yml. The files of `rules` are in /etc/tocsin-rules.
 tocsin:
@@ -73,6 +85,14 @@ otlp:
 externalUrl: ""           # such as https://mon.example.org/tocsin
 routePrefix: ""           # "/" if a proxy strips the path
 
+# The Service RELEASE-web.
+service:
+  type: ClusterIP         # or NodePort, or LoadBalancer
+  nodePort: null
+  loadBalancerSourceRanges: []
+  annotations: {}
+  labels: {}
+
 ingress:
   enabled: false
   host: ""                # default: the host of externalUrl
@@ -108,6 +128,22 @@ storage:
   className: ""           # default: the cluster's default class; "-" for a volume without a class
   # The size at which the oldest samples are deleted, such as 20Gi; 0 for no limit. Default: 60% of the volume.
   samplesRetentionSize: ""
+  # true, or fields such as {sizeLimit: 2Gi}, for no persistent volumes. Everything is lost if all pods are deleted at once.
+  emptyDir: null
+
+# A CronJob that writes archives to the claim RELEASE-backups, which `helm uninstall` keeps.
+backup:
+  enabled: false
+  schedule: "17 3 * * *"
+  keep: 7                 # the volume needs room for one more
+  samples: false
+  size: 10Gi
+  className: ""
+  existingClaim: ""       # instead of the chart's claim
+  httpConfigSecret: ""    # with TLS or authentication: a Secret with http.yml, as for --http.config.file, and its files
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 256Mi}
 
 # How long a terminating member keeps serving, until the Service has removed it. Set 0 before Kubernetes 1.30.
 preStopSeconds: 5
@@ -122,7 +158,7 @@ extraEnv: []              # - {name: HTTPS_PROXY, value: "http://proxy:3128"}
 extraEnvFrom: []          # - secretRef: {name: aws}
 extraContainers: []
 extraInitContainers: []
-# For files that the configuration refers to: credentials, certificates, templates.
+# For files that the configuration refers to: credentials, certificates.
 extraVolumes: []          # - {name: slack, secret: {secretName: slack}}
 extraVolumeMounts: []     # - {name: slack, mountPath: /etc/slack, readOnly: true}
 

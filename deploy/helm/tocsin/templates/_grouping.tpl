@@ -20,7 +20,7 @@ Where the grouping comes from:
 {{- else if include "tocsin.isDefaultRoute" $route }}default
 {{- else if not .Release.IsUpgrade }}none
 {{- else }}
-  {{- $secret := lookup "v1" "Secret" .Release.Namespace (printf "%s-config" .Release.Name) }}
+  {{- $secret := lookup "v1" "Secret" .Release.Namespace (printf "%s-config" (include "tocsin.name" .)) }}
   {{- $installed := (dig "data" "alertmanager.yml" "" $secret | b64dec | fromYaml).route }}
   {{- if not (kindIs "map" $installed) }}{{ $installed = dict }}{{ end }}
   {{- /* Otherwise the group_by was in the user's values, and has been removed on purpose. */}}

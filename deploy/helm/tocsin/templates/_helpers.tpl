@@ -1,5 +1,31 @@
+{{/* The name of the StatefulSet, and the prefix of the other objects. */}}
+{{- define "tocsin.name" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
+{{- end }}
+
+{{/* Volumes are found by name. Charts up to 0.4.0 ignored fullnameOverride, so it may be in the values of an install by accident. */}}
+{{- define "tocsin.refuseRenaming" -}}
+{{- if .Release.IsUpgrade }}
+  {{- $name := include "tocsin.name" . }}
+  {{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
+    {{- $selector := include "tocsin.selector" . | fromYaml }}
+    {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+      {{- if deepEqual .spec.selector.matchLabels $selector }}
+        {{- fail (printf "this upgrade would rename the StatefulSet %s to %s, whose members would start with empty volumes. Set fullnameOverride=%s" .metadata.name $name .metadata.name) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "tocsin.selector" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{/* The Services and the disruption budget must not select these pods. */}}
+{{- define "tocsin.backupSelector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}-backup
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
@@ -30,6 +56,17 @@ image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.App
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext:
   {{- include "tocsin.containerSecurityContext" . | nindent 2 }}
+{{- end }}
+
+{{/* Not empty for an image that lacks the flags of 0.5.0, as after a rollback. */}}
+{{- define "tocsin.imageBefore050" -}}
+{{- if regexMatch "^v?0\\.[1-4]\\." (toString .Values.image.tag) }}true{{ end }}
+{{- end }}
+
+{{/* The data volume's emptyDir as JSON, or nothing if members have claims. */}}
+{{- define "tocsin.emptyDir" -}}
+{{- $value := .Values.storage.emptyDir }}
+{{- if kindIs "map" $value }}{{ toJson $value }}{{ else if $value }}{}{{ end }}
 {{- end }}
 
 {{- define "tocsin.externalUrl" -}}
@@ -64,12 +101,12 @@ so adding one to a running StatefulSet would split the cluster during the rollou
 {{- else if and .Values.cluster.generateSecret (not $byFlag) }}
   {{- $generate := true }}
   {{- if .Release.IsUpgrade }}
-    {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
-    {{- $generate = or (contains "--cluster.secret-file" (toJson $running.spec)) (lookup "v1" "Secret" .Release.Namespace (printf "%s-mesh" .Release.Name)) }}
+    {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "tocsin.name" .) }}
+    {{- $generate = or (contains "--cluster.secret-file" (toJson $running.spec)) (lookup "v1" "Secret" .Release.Namespace (printf "%s-mesh" (include "tocsin.name" .))) }}
   {{- else if eq (toString .Values.cluster.generateSecret) "auto" }}
     {{- /* `helm template` does not know the cluster's kinds, and Argo CD cannot list anything. Both render every upgrade as an install. */}}
     {{- $generate = and (.Capabilities.APIVersions.Has "apps/v1/StatefulSet") (lookup "v1" "Secret" .Release.Namespace "") }}
   {{- end }}
-  {{- if $generate }}{{ .Release.Name }}-mesh{{ end }}
+  {{- if $generate }}{{ include "tocsin.name" . }}-mesh{{ end }}
 {{- end }}
 {{- end }}

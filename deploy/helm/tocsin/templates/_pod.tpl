@@ -54,5 +54,5 @@
 
 {{/* Empty for the namespace's default account. */}}
 {{- define "tocsin.serviceAccountName" -}}
-{{- (.Values.serviceAccount).name | default (empty (include "tocsin.createsServiceAccount" .) | ternary "" .Release.Name) }}
+{{- (.Values.serviceAccount).name | default (empty (include "tocsin.createsServiceAccount" .) | ternary "" (include "tocsin.name" .)) }}
 {{- end }}

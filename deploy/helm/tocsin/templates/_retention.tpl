@@ -10,8 +10,10 @@
 {{/* A StatefulSet's claim template cannot change, so volumes that were expanded are larger than storage.size. */}}
 {{- define "tocsin.volumeBytes" -}}
 {{- $size := .Values.storage.size }}
-{{- if .Release.IsUpgrade }}
-  {{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" .Release.Name) }}
+{{- if include "tocsin.emptyDir" . }}
+  {{- $size = (include "tocsin.emptyDir" . | fromJson).sizeLimit | default $size }}
+{{- else if .Release.IsUpgrade }}
+  {{- $claim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" (include "tocsin.name" .)) }}
   {{- $size = (($claim.status).capacity).storage | default $size }}
 {{- end }}
 {{- include "tocsin.bytes" $size }}

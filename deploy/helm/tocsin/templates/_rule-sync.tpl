@@ -132,7 +132,7 @@
     sources:
       - serviceAccountToken: {path: token}
       - configMap: {name: kube-root-ca.crt}
-      - configMap: {name: {{ .Release.Name }}-rule-sync}
+      - configMap: {name: {{ include "tocsin.name" . }}-rule-sync}
 {{- if include "tocsin.syncsRoutes" . }}
 # In memory, because the converted objects contain their Secrets.
 - name: kubernetes-routes

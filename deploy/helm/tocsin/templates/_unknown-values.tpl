@@ -6,7 +6,9 @@ A line for each value that the chart does not read. The schema cannot reject the
 {{- $known := dict
   "image" (list "repository" "tag" "pullPolicy")
   "cluster" (list "secretName" "additionalSecretName" "generateSecret")
-  "storage" (list "size" "className" "samplesRetentionSize")
+  "storage" (list "size" "className" "samplesRetentionSize" "emptyDir")
+  "service" (list "type" "nodePort" "loadBalancerSourceRanges" "annotations" "labels")
+  "backup" (list "enabled" "schedule" "keep" "samples" "size" "className" "existingClaim" "httpConfigSecret" "resources")
   "serviceAccount" (list "create" "name" "annotations") }}
 {{- $others := list
   "global" "enabled" "replicas" "imagePullSecrets" "alertmanager" "tocsin" "webConfig" "scheme" "existingSecrets" "rules"
@@ -16,7 +18,8 @@ A line for each value that the chart does not read. The schema cannot reject the
   "terminationGracePeriodSeconds" "dnsPolicy" "dnsConfig" "hostAliases" "nodeSelector" "tolerations" "affinity"
   "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" "ruleSelector" "ruleNamespaceSelector"
   "enforcedNamespaceLabel" "excludedFromEnforcement" "alertmanagerConfigSelector" "alertmanagerConfigNamespaceSelector"
-  "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration" }}
+  "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration"
+  "fullnameOverride" "minReadySeconds" "templates" "keepLastValidConfig" }}
 {{- $unknown := list }}
 {{- range $key, $value := .Values }}
   {{- if hasKey $known $key }}

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ .Release.Name }}-config
+  name: {{ include "tocsin.name" . }}-config
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
   {{- $grouping := include "tocsin.grouping" . }}
@@ -14,6 +14,9 @@ stringData:
   alertmanager.yml: |
     {{- $alertmanager := deepCopy (.Values.alertmanager | default dict) }}
     {{- if eq $grouping "default" "installed" }}{{ $_ := set $alertmanager.route "group_by" (list "alertname") }}{{ end }}
+    {{- range $name, $text := .Values.templates }}
+      {{- if $text }}{{ $_ := set $alertmanager "templates" (append ($alertmanager.templates | default list) (print "/etc/tocsin/" $name) | uniq) }}{{ end }}
+    {{- end }}
     {{- toYaml $alertmanager | nindent 4 }}
   tocsin.yml: |
     {{- include "tocsin.ownConfig" . | nindent 4 }}
@@ -21,11 +24,20 @@ stringData:
   web.yml: |
     {{- toYaml . | nindent 4 }}
   {{- end }}
+  {{- /* In one object with the receivers that use them, so that both change at once. */}}
+  {{- range $name, $text := .Values.templates }}
+  {{- if or (has $name (list "alertmanager.yml" "tocsin.yml" "web.yml")) (not (regexMatch "^[\\w-][\\w.-]*$" $name)) }}
+    {{- fail (printf "templates: %q cannot be the name of a template file; use one such as slack.tmpl" $name) }}
+  {{- end }}
+  {{- with $text }}
+  {{ quote $name }}: {{ quote . }}
+  {{- end }}
+  {{- end }}
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-rules
+  name: {{ include "tocsin.name" . }}-rules
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
 data:

@@ -4,7 +4,7 @@
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "tocsin.name" . }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
   {{- with .Values.ingress.annotations }}
@@ -27,5 +27,5 @@ spec:
           - path: {{ $url.path | trimSuffix "/" | default (include "tocsin.prefix" .) | default "/" | quote }}
             pathType: Prefix
             backend:
-              service: {name: {{ .Release.Name }}-web, port: {name: http}}
+              service: {name: {{ include "tocsin.name" . }}-web, port: {name: http}}
 {{- end }}

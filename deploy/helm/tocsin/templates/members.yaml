@@ -6,18 +6,26 @@
 {{- $secured := or (not (empty $webConfig)) (contains "--web.config.file" $flags) }}
 {{- $probePort := ternary "probes" "http" $secured }}
 {{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
+{{- $emptyDir := include "tocsin.emptyDir" . }}
+{{- include "tocsin.refuseRenaming" . }}
 {{- /* Also here, because `helm template` does not print the notes. */}}
 {{- include "tocsin.groupingWarning" . }}
 {{- include "tocsin.unknownValues" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "tocsin.name" . }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
 spec:
-  serviceName: {{ .Release.Name }}
+  serviceName: {{ include "tocsin.name" . }}
   replicas: {{ .Values.replicas }}
+  {{- if not (kindIs "invalid" .Values.minReadySeconds) }}
+  minReadySeconds: {{ int .Values.minReadySeconds }}
+  {{- else if $emptyDir }}
+  # A new pod must copy the state before the next one loses it.
+  minReadySeconds: 30
+  {{- end }}
   # Members need no quorum, so they can start in any order.
   podManagementPolicy: Parallel
   selector:
@@ -84,14 +92,21 @@ spec:
             - --kubernetes.directory=/run/kubernetes-routes
             {{- end }}
             - --config.auto-reload-interval={{ .Values.reloadInterval }}
+            {{- if not (or (eq (toString .Values.keepLastValidConfig) "false") (include "tocsin.imageBefore050" .) (contains "config.keep-last-valid" $flags)) }}
+            - --config.keep-last-valid
+            {{- end }}
             - --storage.path=/data
             {{- range include "tocsin.retentionArgs" . | fromJsonArray }}
             - {{ . }}
             {{- end }}
             - --cluster.advertise-address=[$(POD_IP)]:9094
             # The headless Service, which members resolve periodically.
-            - --cluster.peer={{ .Release.Name }}:9094
-            - --cluster.label={{ .Release.Namespace }}/{{ .Release.Name }}
+            - --cluster.peer={{ include "tocsin.name" . }}:9094
+            - --cluster.label={{ .Release.Namespace }}/{{ include "tocsin.name" . }}
+            {{- if and $emptyDir (not (contains "--cluster.reconnect-timeout" $flags)) }}
+            # A lost pod returns as a new member.
+            - --cluster.reconnect-timeout=5m
+            {{- end }}
             {{- if $meshSecret }}
             - --cluster.secret-file=/etc/tocsin-cluster/secret
             {{- end }}
@@ -140,10 +155,10 @@ spec:
           # The Service still routes here for a few seconds, and not every client retries.
           lifecycle: {preStop: {sleep: {seconds: {{ . }}}}}
           {{- end }}
-          # Loading a large data directory can take minutes.
+          # A member that starts slowly is healthy meanwhile, except for a probe with the header.
           startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 2, failureThreshold: 150}
           {{- /* /-/ready fails on a full disk, with which a member still pages. Equal disks fill together. */}}
-          readinessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 5, timeoutSeconds: 3}
+          readinessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}, httpHeaders: [{name: X-Tocsin-Probe, value: started}]}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
@@ -175,11 +190,15 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       volumes:
+        {{- with $emptyDir }}
+        - name: data
+          emptyDir: {{ . }}
+        {{- end }}
         - name: config
-          secret: {secretName: {{ .Release.Name }}-config}
+          secret: {secretName: {{ include "tocsin.name" . }}-config}
         # Mounted whole, so that adding a file restarts no pod.
         - name: rules
-          configMap: {name: {{ .Release.Name }}-rules}
+          configMap: {name: {{ include "tocsin.name" . }}-rules}
         {{- if $meshSecret }}
         - name: cluster
           secret: {secretName: {{ $meshSecret }}}
@@ -200,6 +219,7 @@ spec:
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+  {{- if not $emptyDir }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
@@ -208,3 +228,4 @@ spec:
         storageClassName: {{ eq . "-" | ternary "" . | quote }}
         {{- end }}
         resources: {requests: {storage: {{ .Values.storage.size }}}}
+  {{- end }}

@@ -5,7 +5,7 @@
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ .Release.Name }}-mesh
+  name: {{ include "tocsin.name" . }}-mesh
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
 # Applying another random value must fail: it would split the cluster as pods restart.

@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "tocsin.name" . }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
 spec:
@@ -20,5 +20,10 @@ spec:
       {{- with .Values.networkPolicy.from }}
       from:
         {{- toYaml . | nindent 8 }}
+        {{- if ($.Values.backup).enabled }}
+        - podSelector:
+            matchLabels:
+              {{- include "tocsin.backupSelector" $ | nindent 14 }}
+        {{- end }}
       {{- end }}
 {{- end }}

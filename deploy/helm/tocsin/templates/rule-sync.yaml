@@ -2,14 +2,14 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-rule-sync
+  name: {{ include "tocsin.name" . }}-rule-sync
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
 data:
   http.yml: |
     authorization: {credentials_file: /etc/kubernetes-api/token}
     tls_config: {ca_file: /etc/kubernetes-api/ca.crt}
-{{- $name := printf "%s:%s:rule-sync" .Release.Namespace .Release.Name }}
+{{- $name := printf "%s:%s:rule-sync" .Release.Namespace (include "tocsin.name" .) }}
 {{- range $namespace, $rules := include "tocsin.syncPermissions" . | fromJson }}
 {{- $kind := empty $namespace | ternary "ClusterRole" "Role" }}
 ---

@@ -3,7 +3,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "tocsin.name" . }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}

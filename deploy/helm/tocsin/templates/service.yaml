@@ -1,8 +1,9 @@
+{{- $service := .Values.service | default dict -}}
 # Resolves to every member, for peer discovery and scraping.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "tocsin.name" . }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
     app.kubernetes.io/component: members
@@ -20,11 +21,26 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-web
+  name: {{ include "tocsin.name" . }}-web
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
+    {{- with omit ($service.labels | default dict) "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/version" "app.kubernetes.io/managed-by" }}
+    {{- include "tocsin.strings" . | nindent 4 }}
+    {{- end }}
+  {{- with $service.annotations }}
+  annotations:
+    {{- include "tocsin.strings" . | nindent 4 }}
+  {{- end }}
 spec:
+  {{- if has $service.type (list "NodePort" "LoadBalancer") }}
+  type: {{ $service.type }}
+  {{- else if $service.nodePort }}
+    {{- fail "service.nodePort needs service.type NodePort or LoadBalancer" }}
+  {{- end }}
+  {{- with $service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
   selector:
     {{- include "tocsin.selector" . | nindent 4 }}
   ports:
-    - {name: http, port: 9093, targetPort: http}
+    - {name: http, port: 9093, targetPort: http{{ with $service.nodePort }}, nodePort: {{ int . }}{{ end }}}

@@ -26,7 +26,8 @@ import java.nio.file.Path;
 class ChartGroupingTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LOOKUP =
-            "lookup \"v1\" \"Secret\" .Release.Namespace (printf \"%s-config\" .Release.Name)";
+            "lookup \"v1\" \"Secret\" .Release.Namespace (printf \"%s-config\" (include"
+                    + " \"tocsin.name\" .))";
     private static final String UNGROUPED = "alertmanager: {route: {receiver: pager}}";
     private static final String WARNING = "WARNING: alertmanager.route has no group_by";
 

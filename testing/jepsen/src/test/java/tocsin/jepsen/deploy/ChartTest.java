@@ -46,8 +46,8 @@ import java.util.stream.Stream;
 /// Renders the chart with Helm's library. Core objects are parsed strictly, as the Kubernetes API
 /// would; `deploy/trial/run` submits the others to a real one.
 class ChartTest {
-    private static final Path DEPLOY = Path.of(System.getProperty("tocsin.root"), "deploy");
-    private static final Path CHART = DEPLOY.resolve("helm/tocsin");
+    static final Path DEPLOY = Path.of(System.getProperty("tocsin.root"), "deploy");
+    static final Path CHART = DEPLOY.resolve("helm/tocsin");
     private static final Map<String, Class<?>> KINDS =
             Map.of(
                     "Service", Service.class,
@@ -68,7 +68,7 @@ class ChartTest {
 
     @TempDir Path folder;
 
-    private static List<Object> objects(String yaml) {
+    static List<Object> objects(String yaml) {
         var objects = new ArrayList<>();
         for (Object each : new Load(LoadSettings.builder().build()).loadAllFromString(yaml)) {
             if (each instanceof Map<?, ?> document) {
@@ -80,7 +80,7 @@ class ChartTest {
         return objects;
     }
 
-    private static <T> List<T> only(List<Object> objects, Class<T> kind) {
+    static <T> List<T> only(List<Object> objects, Class<T> kind) {
         return objects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
@@ -99,13 +99,13 @@ class ChartTest {
                         .call());
     }
 
-    private static List<JsonNode> ofKind(List<Object> objects, String kind) {
+    static List<JsonNode> ofKind(List<Object> objects, String kind) {
         return only(objects, JsonNode.class).stream()
                 .filter(object -> object.path("kind").asText().equals(kind))
                 .toList();
     }
 
-    private static void assertValidArguments(Container member) {
+    static void assertValidArguments(Container member) {
         String[] line =
                 member.getArgs().stream()
                         .map(word -> word.replace("$(POD_IP)", "10.0.0.7"))
@@ -113,11 +113,11 @@ class ChartTest {
         assertThat(CommandLineReader.read(line)).isInstanceOf(Request.Serve.class);
     }
 
-    private static PodTemplateSpec pods(List<Object> objects) {
+    static PodTemplateSpec pods(List<Object> objects) {
         return only(objects, StatefulSet.class).getFirst().getSpec().getTemplate();
     }
 
-    private static Container member(List<Object> objects) {
+    static Container member(List<Object> objects) {
         return pods(objects).getSpec().getContainers().getFirst();
     }
 
