@@ -37,16 +37,19 @@ values() {
 
 mistakes() {
   echo "== a misspelt receiver"
-  install_chart --values "$here/paging.yaml" --set replicas=2
-  deploy tocsin --values "$here/paging.yaml" --set replicas=2,alertmanager.route.receiver=typo
-  kube delete pod --all
+  # The default group_wait. After all pods were replaced, cached DNS answers keep members apart for up to that long.
+  local valid=(--values "$here/paging.yaml" --set replicas=2,alertmanager.route.group_wait=30s)
+  install_chart "${valid[@]}"
+  deploy tocsin "${valid[@]}" --set alertmanager.route.receiver=typo,replicas=0
+  eventually "all pods are gone" "" kube get pods -o name
+  deploy tocsin "${valid[@]}" --set alertmanager.route.receiver=typo
   settled
   expect_pages "restarted members report the mistake once" "/templated firing TocsinConfigInvalid trial"
   eventually "so does the metric" 0.0 metric tocsin-0 alertmanager_config_last_reload_successful
   send_alert tocsin-1 Down '"namespace": "shop"'
   expect_pages "they page with the last valid configuration" "/templated firing Down shop"
   eventually "no container has exited" "0 0" kube get pods -o 'jsonpath={..restartCount}'
-  deploy tocsin --values "$here/paging.yaml" --set replicas=2
+  deploy tocsin "${valid[@]}"
   # A change of the pod makes the kubelet update its files now.
   kube annotate pod --all corrected=true
   eventually "the correction applies" 1.0 metric tocsin-0 alertmanager_config_last_reload_successful
