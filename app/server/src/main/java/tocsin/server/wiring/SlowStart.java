@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// Answers liveness probes on the member's ports during a slow start, so that it is not restarted.
 final class SlowStart implements AutoCloseable {
@@ -26,6 +27,7 @@ final class SlowStart implements AutoCloseable {
     private static final Duration AFTER = Duration.ofSeconds(20);
 
     private final List<ProbeServer> servers = new ArrayList<>();
+    private final ReentrantLock lock = new ReentrantLock();
     private boolean closed;
 
     private SlowStart() {}
@@ -44,15 +46,20 @@ final class SlowStart implements AutoCloseable {
         return start;
     }
 
-    private synchronized void open(Options.Web web, WebSecurity security) {
-        if (closed) {
-            return;
+    private void open(Options.Web web, WebSecurity security) {
+        lock.lock();
+        try {
+            if (closed) {
+                return;
+            }
+            HttpSettings settings = WebSetup.settings(web);
+            settings.listen().forEach(address -> listen(address, settings.prefix(), security));
+            web.probeListen()
+                    .ifPresent(address ->
+                            listen(WebSetup.socketAddress(address), "", WebSecurity.OPEN));
+        } finally {
+            lock.unlock();
         }
-        HttpSettings settings = WebSetup.settings(web);
-        settings.listen().forEach(address -> listen(address, settings.prefix(), security));
-        web.probeListen()
-                .ifPresent(
-                        address -> listen(WebSetup.socketAddress(address), "", WebSecurity.OPEN));
     }
 
     private void listen(InetSocketAddress address, String prefix, WebSecurity security) {
@@ -71,9 +78,14 @@ final class SlowStart implements AutoCloseable {
 
     /// Frees the ports.
     @Override
-    public synchronized void close() {
-        closed = true;
-        servers.forEach(ProbeServer::close);
-        servers.clear();
+    public void close() {
+        lock.lock();
+        try {
+            closed = true;
+            servers.forEach(ProbeServer::close);
+            servers.clear();
+        } finally {
+            lock.unlock();
+        }
     }
 }
