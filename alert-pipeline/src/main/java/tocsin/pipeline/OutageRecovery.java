@@ -240,6 +240,9 @@ final class OutageRecovery {
                     .isAfter(old.lastHeard().getOrDefault(alert.fingerprint(), Instant.MAX))) {
                 old.lastHeard().remove(alert.fingerprint());
                 refired.add(alert.fingerprint());
+            } else if (isCurrent(alert)) {
+                // The incident has continued, so the log is right about it from now on.
+                old.lastHeard().replace(alert.fingerprint(), Instant.MAX);
             }
         }
         if (refired.isEmpty()) {
@@ -252,6 +255,12 @@ final class OutageRecovery {
             log.doubt(key, log.basis(key, Set.of()), refired, flush.route().repeatInterval());
         }
         return true;
+    }
+
+    private boolean isCurrent(Alert alert) {
+        return !alert.isResolved(loop.now())
+                && alert.updatedAt().plus(LONG_OUTAGE).isAfter(loop.now())
+                && !parts.held().test(alert);
     }
 
     private boolean waitsForSenders(Flush flush) {
@@ -269,7 +278,8 @@ final class OutageRecovery {
                                 && endedLongAgo(alert, now);
             } else if (wasInhibited(alert)) {
                 waits = true;
-            } else if (notified.contains(alert.fingerprint())) { // The copy in a flush has no end.
+            } else if (notified.contains(alert.fingerprint())) {
+                // The copy in a flush has no end.
                 Alert stored = alerts.get(alert.fingerprint());
                 waits |= (stored != null && isKeptFiring(stored)) || parts.held().test(alert);
             } else {

@@ -102,6 +102,24 @@ final class OutageTest {
     }
 
     @Test
+    void aMemberThatWasAwayDoesNotPageForARecoveryBetweenTwoFlushes() {
+        Member a = startWithDefaultTimings("a");
+        startWithDefaultTimings("b");
+        Member c = startWithDefaultTimings("c");
+        firing.add(world.firing("Down", "1"));
+        minutes(1, a);
+        c.kill();
+        minutes(30, a);
+        startWithDefaultTimings("c");
+        minutes(10, a);
+        a.post(world.resolved("Down", "1"));
+        world.advance(10);
+        firing.set(0, world.firing("Down", "1"));
+        minutes(10, a);
+        assertThat(world.delivered()).containsExactly("pager, first notification: +1");
+    }
+
+    @Test
     void anExpiredAlertIsResolvedAtTheNextFlush() {
         Member a = startWithDefaultTimings("a");
         firing.add(world.firing("Down", "1"));
