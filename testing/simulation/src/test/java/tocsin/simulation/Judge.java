@@ -378,10 +378,6 @@ final class Judge {
             checkCutOff(page);
             return;
         }
-        if (alert.get(Labels.ALERT_NAME).equals("TocsinSourceSilent")) {
-            checkSilence(page);
-            return;
-        }
         Duration delay = delayOf(page.receiver());
         List<Incident> ofAlert =
                 incidents.stream().filter(each -> each.labels().equals(alert)).toList();
@@ -430,19 +426,7 @@ final class Judge {
         }
     }
 
-    /// A member says that it is cut off only while it is, and takes that back afterwards. It needs
-    /// a minute without samples, and outlasts that by two evaluations and three checks.
-    private void checkSilence(Page page) {
-        Instant start = page.first().start();
-        if (Stream.of(10, 60).map(start::minusSeconds).anyMatch(at -> !lackedSamples(at, at))) {
-            report(Kind.FALSE_PAGE, "%s although samples arrived", page);
-        }
-        Duration wait = EVALUATION_INTERVAL.multipliedBy(2).plusSeconds(15);
-        if (page.closed().isAfter(deadline(page.opened(), delayOf(page.receiver()).plus(wait)))) {
-            report(Kind.LATE_RESOLUTION, "%s after the senders were back", page);
-        }
-    }
-
+    /// A member says that it is cut off only while it is, and takes that back afterwards.
     private void checkCutOff(Page page) {
         if (!isPartitioned(page.opened(), delayOf(page.receiver()))) {
             report(Kind.FALSE_PAGE, "%s without a partition", page);
