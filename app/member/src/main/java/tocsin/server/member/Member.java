@@ -74,7 +74,6 @@ public final class Member {
         this.environment = environment;
         this.config = config;
         store = StorePart.open(settings.store(), environment);
-
         mesh = MeshPart.open(settings, environment);
         ingestion = new SampleIngestion(settings, config::own, store, mesh, environment);
         queries = new QueryPart(settings.query(), config::own, environment);

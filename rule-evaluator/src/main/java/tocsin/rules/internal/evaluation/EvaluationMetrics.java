@@ -19,7 +19,6 @@ import java.util.function.LongSupplier;
 
 /// The metrics of rule evaluations, with Prometheus's names where it has an equivalent.
 public final class EvaluationMetrics {
-
     private static final double[] BUCKETS = {
         0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60
     };

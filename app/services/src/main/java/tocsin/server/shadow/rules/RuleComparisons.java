@@ -154,7 +154,6 @@ final class RuleComparisons {
             try {
                 if (pair.name().alerting()) {
                     rule.aboutSeries = whileQuiet(pair, round);
-
                 } else {
                     SeriesComparison.Outcome outcome = SeriesComparison.of(pair, round);
                     rule.matchingSeries = outcome.matching();
