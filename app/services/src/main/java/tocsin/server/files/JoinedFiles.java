@@ -8,7 +8,6 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
@@ -57,10 +56,7 @@ public record JoinedFiles(
             throw new IllegalArgumentException(String.join("\n", errors));
         }
         TeamConfigs.InForce added = teams.update();
-        OnCallConfig onCall =
-                files.own()
-                        .onCall()
-                        .with(added.documents().stream().map(CompiledDocument::onCall).toList());
+        OnCallConfig onCall = added.addTo(files.own().onCall());
         PipelineConfig pipeline =
                 files.routing().withFragments(added.fragments(), own.scopes()).pipeline();
         return new JoinedFiles(

@@ -105,6 +105,20 @@ public final class TeamConfigs {
             return documents.stream().flatMap(document -> document.routing().stream()).toList();
         }
 
+        /// Adds the teams' steps, schedules and heartbeats to the server's.
+        public OnCallConfig addTo(OnCallConfig server) {
+            var owners = new HashMap<String, Scope>();
+            for (RoutingFragment fragment : fragments()) {
+                fragment.source()
+                        .scope()
+                        .ifPresent(team ->
+                                fragment.receivers()
+                                        .forEach(each -> owners.put(each.name(), team)));
+            }
+            return server.with(documents.stream().map(CompiledDocument::onCall).toList())
+                    .ownedBy(owners);
+        }
+
         /// The routing of the teams in a scope.
         public List<RoutingFragment> fragments(Scope scope) {
             return documents.stream()

@@ -3,23 +3,18 @@ package tocsin.server.member.configuration;
 import com.google.common.hash.Hashing;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.RoutingFragment;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
-import tocsin.labels.Scope;
-import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -88,16 +83,7 @@ public record Configuration(
                                         + each.document().onCall()
                                         + new TreeMap<>(each.document().templates()))
                         .collect(Collectors.joining());
-        var owners = new HashMap<String, Scope>();
-        for (RoutingFragment fragment : teams.fragments()) {
-            fragment.source()
-                    .scope()
-                    .ifPresent(team ->
-                            fragment.receivers().forEach(each -> owners.put(each.name(), team)));
-        }
-        OnCallConfig all =
-                onCall.with(teams.documents().stream().map(CompiledDocument::onCall).toList())
-                        .ownedBy(owners);
+        OnCallConfig all = teams.addTo(onCall);
 
         return new Configuration(
                 routes.isEmpty() ? hash : hash(hash + routes),
@@ -117,11 +103,6 @@ public record Configuration(
     public Reach reach() {
         return ConfiguredReach.offline(
                 routing.pipeline().receivers(), routing.pipeline().outbox(), onCall);
-    }
-
-    /// What is meant to notify somebody and cannot.
-    public List<DeadEnd> deadEnds() {
-        return ConfiguredReach.deadEnds(routing.pipeline().route(), reach());
     }
 
     /// Whether alerts are routed and inhibited as in another configuration.
