@@ -608,6 +608,7 @@ public final class AlertPipeline {
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
         isolation.posted();
+        posted.forEach(recovery::posted);
         posted.forEach(arrivals);
         return alerts.put(posted);
     }

@@ -9,6 +9,7 @@ import tocsin.alerts.Tracked;
 import tocsin.cluster.ClusterTiming;
 import tocsin.dispatch.Dispatcher;
 import tocsin.duration.internal.Instants;
+import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
@@ -20,6 +21,7 @@ import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
+import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +67,9 @@ final class OutageRecovery {
     /// By group key, until the log has another entry.
     private final Map<String, Map<LogKey, OldEntry>> entries = new HashMap<>();
 
+    /// When each notified alert of a backup was last sent, until it is sent again.
+    private final Map<Fingerprint, Instant> inBackup = new HashMap<>();
+
     private final Set<String> postponed = new HashSet<>();
     private Optional<Wait> wait = Optional.empty();
 
@@ -92,7 +97,7 @@ final class OutageRecovery {
         this.loop = parts.loop();
         this.alerts = parts.alerts();
         this.notifications = parts.notifications();
-        notifications.log().forEachUnresolved(this::noteOldAlerts);
+        notifications.log().forEachUnresolved(key -> noteOldAlerts(key, parts.restored()));
         notifications.log().listen((key, entry) -> forgetUnless(key, entry.at()));
     }
 
@@ -103,7 +108,7 @@ final class OutageRecovery {
 
     /// Call this when the member starts to notify, and after each pause of its process.
     void resumed() {
-        notifications.log().forEachUnresolved(this::noteOldAlerts);
+        notifications.log().forEachUnresolved(key -> noteOldAlerts(key, /* fromBackup= */ false));
         notifications.letters().open().forEach(this::discardIfOutdated);
         Instant now = loop.now();
         Instant until = now.plus(parts.config().get().resolveTimeout()).plus(MARGIN);
@@ -118,14 +123,21 @@ final class OutageRecovery {
         wait = entries.isEmpty() ? Optional.empty() : Optional.of(next);
     }
 
-    private void noteOldAlerts(LogKey key) {
+    /// @param fromBackup whether the cluster has gone on since, so that an entry of any age is old
+    private void noteOldAlerts(LogKey key, boolean fromBackup) {
         LogEntry entry = notifications.log().last(key).orElseThrow();
-        if (entry.at().plus(LONG_OUTAGE).isAfter(loop.now())) {
+        if (!fromBackup && entry.at().plus(LONG_OUTAGE).isAfter(loop.now())) {
             return;
         }
         for (Fingerprint id : entry.awaited()) {
             Alert alert = alerts.get(id);
-            if (alert == null || endedLongAgo(alert, loop.now()) || isKeptFiring(alert)) {
+            if (fromBackup && alert != null && !endedLongAgo(alert, loop.now())) {
+                inBackup.put(id, Instants.later(alert.updatedAt(), alert.startsAt()));
+            }
+            if (fromBackup
+                    || alert == null
+                    || endedLongAgo(alert, loop.now())
+                    || isKeptFiring(alert)) {
                 entries.computeIfAbsent(key.group(), _ -> new HashMap<>())
                         .computeIfAbsent(key, _ -> new OldEntry(entry.at(), new HashMap<>()))
                         .lastHeard()
@@ -145,6 +157,28 @@ final class OutageRecovery {
         return alert.updatedAt().plus(LONG_OUTAGE).isBefore(now)
                 && !alert.isResolved(now)
                 && alert.isResolved(now.plus(LONG_OUTAGE));
+    }
+
+    /// The store merges a posted alert with one of a backup that has not expired, and keeps the old
+    /// start. So only the posted version shows a new incident. One without a start shows nothing.
+    void posted(Alert alert) {
+        Instant lastHeard = inBackup.isEmpty() ? null : inBackup.remove(alert.fingerprint());
+        if (lastHeard == null
+                || !alert.startsAt().isAfter(lastHeard)
+                || alert.startsAt().equals(alert.updatedAt())) {
+            return;
+        }
+        Acknowledgements acks = parts.escalations().acks();
+        Optional.ofNullable(alerts.get(alert.fingerprint()))
+                .filter(stored ->
+                        acks.of(stored)
+                                .filter(ack -> ack.at().isBefore(alert.startsAt()))
+                                .isPresent())
+                .ifPresent(
+                        stored -> acks.withdraw(stored, "Tocsin, because the alert fired again"));
+        for (Route route : parts.config().get().route().match(alert.labels())) {
+            firesAgain(notifications.groupKey(route, alert), alert.fingerprint());
+        }
     }
 
     /// A rule takes a held alert that fires again for the same incident, and keeps its start. But

@@ -154,6 +154,23 @@ final class OldStateTest {
                         "pager +Returns", "pager +Acknowledged", "pager +RuleReturns");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PT1M", "PT10M"})
+    void aRecentBackupSuppressesNoNewIncident(Duration age) {
+        begin("36h");
+        cluster.names().forEach(cluster::crash);
+        List.of("b", "c").forEach(cluster::loseDisk);
+        cluster.disk("a").asRestored();
+        cluster.time.advance(age);
+        fire("Returns", "Acknowledged");
+        resume();
+        run(7);
+        assertThat(sent)
+                .containsOnlyOnce("pager +Returns", "pager +Acknowledged")
+                .doesNotContain("pager +Continues", "pager -Continues");
+        assertThat(any().pipeline().acks().all()).isEmpty();
+    }
+
     @Test
     void aNewIncidentDoesNotInheritTheEscalationOfAnUndeliveredOne() {
         begin("36h");
