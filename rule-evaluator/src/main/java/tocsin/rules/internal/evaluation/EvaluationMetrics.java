@@ -8,44 +8,42 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.promql.internal.DurationSummary;
 import tocsin.rules.LateData;
-import tocsin.rules.internal.evaluation.GroupSeries.Metric;
 import tocsin.rules.internal.group.Rule;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.DoubleBinaryOperator;
 import java.util.function.LongSupplier;
 
 /// The metrics of rule evaluations, with Prometheus's names where it has an equivalent.
 public final class EvaluationMetrics {
+    private static final String GROUP = "rule_group";
     private static final double[] BUCKETS = {
         0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60
     };
 
     private final PrometheusRegistry registry;
     private final LongSupplier nanos;
-    private final GroupSeries series;
-    private final Metric iterations;
-    private final Metric missed;
-    private final Metric caughtUp;
-    private final Metric withoutInputs;
-    private final Metric evaluations;
-    private final Metric failures;
-    private final Metric interval;
-    private final Metric rules;
-    private final Metric lastDuration;
-    private final Metric lastRuleDurations;
-    private final Metric lastRestore;
-    private final Metric lastEvaluation;
-    private final Metric lastSamples;
+    private final Counter iterations;
+    private final Counter missed;
+    private final Counter caughtUp;
+    private final Counter withoutInputs;
+    private final Counter evaluations;
+    private final Counter failures;
+    private final Gauge interval;
+    private final Gauge rules;
+    private final Gauge lastDuration;
+    private final Gauge lastRuleDurations;
+    private final Gauge lastRestore;
+    private final Gauge lastEvaluation;
+    private final Gauge lastSamples;
     private final Gauge cycles;
-    private final Metric owned;
-    private final Metric degraded;
-    private final Metric lateSeries;
-    private final Metric inputLag;
-    private final Metric unsyncedRestores;
-    private final Metric rewoundEvaluations;
+    private final Gauge owned;
+    private final Gauge degraded;
+    private final Gauge lateSeries;
+    private final Gauge inputLag;
+    private final Counter unsyncedRestores;
+    private final Counter rewoundEvaluations;
     private final Counter rewindFailures;
     private final Counter missedIncidents;
     private final Counter moved;
@@ -58,7 +56,6 @@ public final class EvaluationMetrics {
     EvaluationMetrics(PrometheusRegistry registry, LongSupplier nanos) {
         this.nanos = nanos;
         this.registry = registry;
-        series = new GroupSeries(registry);
         iterations =
                 group("iterations_total", "Scheduled group evaluations, including missed ones.");
         missed =
@@ -66,73 +63,57 @@ public final class EvaluationMetrics {
                         "iterations_missed_total",
                         "Group evaluations skipped because of a slow evaluation or downtime.");
         caughtUp =
-                series.counter(
+                counter(
                         "tocsin_rule_group_iterations_caught_up_total",
                         "Missed group evaluations that ran later.");
         withoutInputs =
-                series.counter(
+                counter(
                         "tocsin_rule_group_inputs_late_total",
                         "Group evaluations that timed out waiting for the groups that record their"
                                 + " input.");
-        evaluations = series.counter("prometheus_rule_evaluations_total", "Rule evaluations.");
-        failures =
-                series.counter(
-                        "prometheus_rule_evaluation_failures_total", "Failed rule evaluations.");
-        interval = gauge("interval_seconds", "Evaluation interval of the group.", Math::max);
-        rules = gauge("rules", "Number of rules in the group.", Double::sum);
-        lastDuration =
-                gauge(
-                        "last_duration_seconds",
-                        "Duration of the group's last evaluation.",
-                        Math::max);
+        evaluations = counter("prometheus_rule_evaluations_total", "Rule evaluations.");
+        failures = counter("prometheus_rule_evaluation_failures_total", "Failed rule evaluations.");
+        interval = gauge("interval_seconds", "Evaluation interval of the group.");
+        rules = gauge("rules", "Number of rules in the group.");
+        lastDuration = gauge("last_duration_seconds", "Duration of the group's last evaluation.");
         lastRuleDurations =
                 gauge(
                         "last_rule_duration_sum_seconds",
-                        "Sum of the rule durations in the group's last evaluation.",
-                        Double::sum);
+                        "Sum of the rule durations in the group's last evaluation.");
         lastRestore =
-                series.gauge(
-                        "prometheus_rule_group_last_restore_duration_seconds",
-                        "Time spent restoring alert state from ALERTS_FOR_STATE.",
-                        Math::max,
-                        Double::sum);
+                gauge(
+                        "last_restore_duration_seconds",
+                        "Time spent restoring alert state from ALERTS_FOR_STATE.");
         lastEvaluation =
                 gauge(
                         "last_evaluation_timestamp_seconds",
-                        "Time at which the group's last evaluation finished.",
-                        Math::min);
+                        "Time at which the group's last evaluation finished.");
         lastSamples =
                 gauge(
                         "last_evaluation_samples",
-                        "Samples returned by the group's last evaluation.",
-                        Double::sum);
-        owned =
-                series.gauge(
-                        "tocsin_rule_group_owned", "1 if this member owns the group.", Double::sum);
+                        "Samples returned by the group's last evaluation.");
+        owned = groupGauge("tocsin_rule_group_owned", "1 if this member owns the group.");
         degraded =
-                series.gauge(
+                groupGauge(
                         "tocsin_rule_group_degraded",
                         "1 if this member owns the group although it lacks samples that the group"
-                                + " reads.",
-                        Double::sum);
+                                + " reads.");
         lateSeries =
-                series.gauge(
+                groupGauge(
                         "tocsin_rule_group_late_series",
                         "Overdue series that held alerts in the last evaluation, summed over the"
-                                + " group's rules.",
-                        Double::sum);
+                                + " group's rules.");
         inputLag =
-                series.gauge(
+                groupGauge(
                         "tocsin_rule_group_input_lag_seconds",
                         "Longest gap of an overdue series that held an alert in the last"
-                                + " evaluation; 0 if none did.",
-                        Math::max);
+                                + " evaluation; 0 if none did.");
         unsyncedRestores =
-                series.counter(
+                counter(
                         "tocsin_rule_group_unsynced_restores_total",
                         "Takeovers in which the alert state did not match the last checkpoint.");
         rewoundEvaluations =
-                series.counter(
+                counter(
                         "tocsin_rule_deferred_evaluations_total",
                         "Rule evaluations that a rewind repeated for late samples.");
         rewindFailures =
@@ -184,12 +165,20 @@ public final class EvaluationMetrics {
         return registry;
     }
 
-    private Metric group(String name, String help) {
-        return series.counter("prometheus_rule_group_" + name, help);
+    private Counter group(String name, String help) {
+        return counter("prometheus_rule_group_" + name, help);
     }
 
-    private Metric gauge(String name, String help, DoubleBinaryOperator ofCopies) {
-        return series.gauge("prometheus_rule_group_" + name, help, ofCopies);
+    private Counter counter(String name, String help) {
+        return Counter.builder().name(name).help(help).labelNames(GROUP).register(registry);
+    }
+
+    private Gauge gauge(String name, String help) {
+        return groupGauge("prometheus_rule_group_" + name, help);
+    }
+
+    private Gauge groupGauge(String name, String help) {
+        return Gauge.builder().name(name).help(help).labelNames(GROUP).register(registry);
     }
 
     private DurationSummary summary(String name, String help) {
@@ -211,28 +200,59 @@ public final class EvaluationMetrics {
     }
 
     public void groupStarted(String group, Duration every, int count) {
-        series.started(group);
-        interval.record(group, seconds(every));
-        rules.record(group, count);
-        lastRestore.record(group, 0);
+        interval.labelValues(group).set(seconds(every));
+        rules.labelValues(group).set(count);
+        lastRestore.labelValues(group).set(0);
+        for (Counter counter : counters()) {
+            counter.labelValues(group).inc(0);
+        }
     }
 
     public void groupStopped(String group) {
-        series.stopped(group);
+        for (Gauge gauge :
+                List.of(
+                        interval,
+                        rules,
+                        lastDuration,
+                        lastRuleDurations,
+                        lastRestore,
+                        lastEvaluation,
+                        lastSamples,
+                        owned,
+                        degraded,
+                        lateSeries,
+                        inputLag)) {
+            gauge.remove(group);
+        }
+        for (Counter counter : counters()) {
+            counter.remove(group);
+        }
+    }
+
+    private List<Counter> counters() {
+        return List.of(
+                iterations,
+                missed,
+                caughtUp,
+                withoutInputs,
+                evaluations,
+                failures,
+                unsyncedRestores,
+                rewoundEvaluations);
     }
 
     public void iterations(String group, long due, long skipped) {
-        iterations.record(group, (double) due);
-        missed.record(group, (double) skipped);
+        iterations.labelValues(group).inc(due);
+        missed.labelValues(group).inc(skipped);
     }
 
     public void caughtUp(String group) {
-        iterations.record(group, 1);
-        caughtUp.record(group, 1);
+        iterations.labelValues(group).inc();
+        caughtUp.labelValues(group).inc();
     }
 
     public void inputWaitTimedOut(String group) {
-        withoutInputs.record(group, 1);
+        withoutInputs.labelValues(group).inc();
     }
 
     public void cycles(int count) {
@@ -240,8 +260,8 @@ public final class EvaluationMetrics {
     }
 
     void groupEvaluated(String group, Duration took, Instant at) {
-        lastDuration.record(group, seconds(took));
-        lastEvaluation.record(group, at.toEpochMilli() / 1e3);
+        lastDuration.labelValues(group).set(seconds(took));
+        lastEvaluation.labelValues(group).set(at.toEpochMilli() / 1e3);
         groupDuration.observe(took.toNanos());
         groupDurations.observe(seconds(took));
     }
@@ -253,18 +273,18 @@ public final class EvaluationMetrics {
             sum += seconds(rule.state().lastDuration());
             samples += rule.state().lastSeries();
         }
-        lastRuleDurations.record(group, sum);
-        lastSamples.record(group, (double) samples);
+        lastRuleDurations.labelValues(group).set(sum);
+        lastSamples.labelValues(group).set((double) samples);
         List<LateData> late =
                 of.stream().flatMap(rule -> rule.state().lateData().stream()).toList();
-        lateSeries.record(group, late.stream().mapToInt(LateData::series).sum());
-        inputLag.record(
-                group, late.stream().mapToDouble(data -> seconds(data.lag())).max().orElse(0));
+        lateSeries.labelValues(group).set(late.stream().mapToInt(LateData::series).sum());
+        inputLag.labelValues(group)
+                .set(late.stream().mapToDouble(data -> seconds(data.lag())).max().orElse(0));
     }
 
     public void ownership(String group, boolean isOwner, boolean isDegraded) {
-        owned.record(group, isOwner ? 1 : 0);
-        degraded.record(group, isDegraded ? 1 : 0);
+        owned.labelValues(group).set(isOwner ? 1 : 0);
+        degraded.labelValues(group).set(isDegraded ? 1 : 0);
     }
 
     public void movedForLoad() {
@@ -276,7 +296,7 @@ public final class EvaluationMetrics {
     }
 
     public void restoredWithoutSync(String group) {
-        unsyncedRestores.record(group, 1);
+        unsyncedRestores.labelValues(group).inc();
     }
 
     void rewindFailed() {
@@ -288,19 +308,19 @@ public final class EvaluationMetrics {
     }
 
     public void rewound(String group, int evaluations) {
-        rewoundEvaluations.record(group, evaluations);
+        rewoundEvaluations.labelValues(group).inc(evaluations);
     }
 
     public void restored(String group, Duration took) {
-        lastRestore.record(group, seconds(took));
+        lastRestore.labelValues(group).inc(seconds(took));
     }
 
     void ruleEvaluated(String group) {
-        evaluations.record(group, 1);
+        evaluations.labelValues(group).inc();
     }
 
     void ruleFailed(String group) {
-        failures.record(group, 1);
+        failures.labelValues(group).inc();
     }
 
     void ruleTook(Duration took) {

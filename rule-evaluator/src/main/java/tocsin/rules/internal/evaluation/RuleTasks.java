@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 /// Runs the blocking steps of rules off the loop, and what follows each on it.
 ///
 /// The copies of a group are due together, and each has little to do, so a thread for each step
-/// would cost more than the step. They share a task instead. If that takes longer than [#PATIENCE],
+/// would cost more than the step. They share a task instead. If that takes longer than [#MAX_WAIT],
 /// its results so far are used and more threads join it, so a slow source hardly delays another.
 /// Confined to the rules loop.
 public final class RuleTasks {
     /// Raising it lets a slow step delay others for longer; lowering it starts more threads.
-    private static final Duration PATIENCE = Duration.ofMillis(50);
+    private static final Duration MAX_WAIT = Duration.ofMillis(50);
 
     private final EventLoop loop;
     private final Executor io;
@@ -58,7 +58,7 @@ public final class RuleTasks {
 
         /// Doubles the workers while steps are waiting.
         private void check() {
-            timer = loop.after(PATIENCE, this::check);
+            timer = loop.after(MAX_WAIT, this::check);
             for (int more = Math.min(Math.max(1, workers), waiting.size()); more > 0; more--) {
                 workers++;
                 io.execute(this::work);

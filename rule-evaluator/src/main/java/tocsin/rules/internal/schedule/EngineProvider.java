@@ -56,7 +56,6 @@ public final class EngineProvider implements RuleEngine {
                             spec,
                             Rule.compile(spec, around.expressions().expressionsOf(spec)),
                             false);
-            context.metrics().groupStarted(group.key(), group.interval(), group.rules().size());
             groups.add(
                     new ManualGroup(new GroupEvaluator(group, context, LateSamples.NONE), context));
         }
