@@ -21,7 +21,6 @@ import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
-import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -67,8 +66,8 @@ final class OutageRecovery {
     /// By group key, until the log has another entry.
     private final Map<String, Map<LogKey, OldEntry>> entries = new HashMap<>();
 
-    /// When each notified alert of a backup was last sent, until it is sent again.
-    private final Map<Fingerprint, Instant> inBackup = new HashMap<>();
+    /// The recent notified alerts of a backup, until they are posted again.
+    private final Map<Fingerprint, InBackup> inBackup = new HashMap<>();
 
     private final Set<String> postponed = new HashSet<>();
     private Optional<Wait> wait = Optional.empty();
@@ -88,6 +87,9 @@ final class OutageRecovery {
     /// @param lastHeard for each old alert, the time after which its incident cannot have started
     private record OldEntry(Instant at, Map<Fingerprint, Instant> lastHeard) {}
 
+    /// @param notified the times of its entries in the notification log
+    private record InBackup(Instant lastHeard, Map<LogKey, Instant> notified) {}
+
     /// @param inhibitor has the old alerts that a sender may still refresh as firing
     private record Wait(Inhibitor inhibitor, Instant until) {}
 
@@ -97,7 +99,10 @@ final class OutageRecovery {
         this.loop = parts.loop();
         this.alerts = parts.alerts();
         this.notifications = parts.notifications();
-        notifications.log().forEachUnresolved(key -> noteOldAlerts(key, parts.restored()));
+        notifications.log().forEachUnresolved(this::noteOldAlerts);
+        if (parts.restored()) {
+            notifications.log().forEachUnresolved(this::noteRecentAlerts);
+        }
         notifications.log().listen((key, entry) -> forgetUnless(key, entry.at()));
     }
 
@@ -108,7 +113,7 @@ final class OutageRecovery {
 
     /// Call this when the member starts to notify, and after each pause of its process.
     void resumed() {
-        notifications.log().forEachUnresolved(key -> noteOldAlerts(key, /* fromBackup= */ false));
+        notifications.log().forEachUnresolved(this::noteOldAlerts);
         notifications.letters().open().forEach(this::discardIfOutdated);
         Instant now = loop.now();
         Instant until = now.plus(parts.config().get().resolveTimeout()).plus(MARGIN);
@@ -123,21 +128,14 @@ final class OutageRecovery {
         wait = entries.isEmpty() ? Optional.empty() : Optional.of(next);
     }
 
-    /// @param fromBackup whether the cluster has gone on since, so that an entry of any age is old
-    private void noteOldAlerts(LogKey key, boolean fromBackup) {
+    private void noteOldAlerts(LogKey key) {
         LogEntry entry = notifications.log().last(key).orElseThrow();
-        if (!fromBackup && entry.at().plus(LONG_OUTAGE).isAfter(loop.now())) {
+        if (entry.at().plus(LONG_OUTAGE).isAfter(loop.now())) {
             return;
         }
         for (Fingerprint id : entry.awaited()) {
             Alert alert = alerts.get(id);
-            if (fromBackup && alert != null && !endedLongAgo(alert, loop.now())) {
-                inBackup.put(id, Instants.later(alert.updatedAt(), alert.startsAt()));
-            }
-            if (fromBackup
-                    || alert == null
-                    || endedLongAgo(alert, loop.now())
-                    || isKeptFiring(alert)) {
+            if (alert == null || endedLongAgo(alert, loop.now()) || isKeptFiring(alert)) {
                 entries.computeIfAbsent(key.group(), _ -> new HashMap<>())
                         .computeIfAbsent(key, _ -> new OldEntry(entry.at(), new HashMap<>()))
                         .lastHeard()
@@ -159,12 +157,25 @@ final class OutageRecovery {
                 && alert.isResolved(now.plus(LONG_OUTAGE));
     }
 
+    private void noteRecentAlerts(LogKey key) {
+        LogEntry entry = notifications.log().last(key).orElseThrow();
+        for (Fingerprint id : entry.awaited()) {
+            Alert alert = alerts.get(id);
+            if (alert != null && !endedLongAgo(alert, loop.now())) {
+                Instant lastHeard = Instants.later(alert.updatedAt(), alert.startsAt());
+                inBackup.computeIfAbsent(id, _ -> new InBackup(lastHeard, new HashMap<>()))
+                        .notified()
+                        .put(key, entry.at());
+            }
+        }
+    }
+
     /// The store merges a posted alert with one of a backup that has not expired, and keeps the old
     /// start. So only the posted version shows a new incident. One without a start shows nothing.
     void posted(Alert alert) {
-        Instant lastHeard = inBackup.isEmpty() ? null : inBackup.remove(alert.fingerprint());
-        if (lastHeard == null
-                || !alert.startsAt().isAfter(lastHeard)
+        InBackup old = inBackup.isEmpty() ? null : inBackup.remove(alert.fingerprint());
+        if (old == null
+                || !alert.startsAt().isAfter(old.lastHeard())
                 || alert.startsAt().equals(alert.updatedAt())) {
             return;
         }
@@ -176,9 +187,19 @@ final class OutageRecovery {
                                 .isPresent())
                 .ifPresent(
                         stored -> acks.withdraw(stored, "Tocsin, because the alert fired again"));
-        for (Route route : parts.config().get().route().match(alert.labels())) {
-            firesAgain(notifications.groupKey(route, alert), alert.fingerprint());
-        }
+        old.notified()
+                .forEach((key, at) -> {
+                    if (notifications
+                            .log()
+                            .last(key)
+                            .filter(last -> last.at().equals(at))
+                            .isPresent()) {
+                        entries.computeIfAbsent(key.group(), _ -> new HashMap<>())
+                                .computeIfAbsent(key, _ -> new OldEntry(at, new HashMap<>()))
+                                .lastHeard()
+                                .put(alert.fingerprint(), Instant.EPOCH);
+                    }
+                });
     }
 
     /// A rule takes a held alert that fires again for the same incident, and keeps its start. But
