@@ -21,6 +21,7 @@ import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentSchema;
+import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -53,21 +54,9 @@ import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.outbox.Pauses;
-import tocsin.pipeline.internal.Backlog;
-import tocsin.pipeline.internal.BacklogRouting;
-import tocsin.pipeline.internal.BacklogSchema;
-import tocsin.pipeline.internal.BacklogTable;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.DeferredSchema;
-import tocsin.pipeline.internal.ExemptionSchema;
-import tocsin.pipeline.internal.HoldSchema;
-import tocsin.pipeline.internal.Holds;
-import tocsin.pipeline.internal.MuteExemptions;
-import tocsin.pipeline.internal.MutedResolutions;
-import tocsin.pipeline.internal.OccurrenceSchema;
-import tocsin.pipeline.internal.RecheckSchema;
-import tocsin.pipeline.internal.Rechecks;
-import tocsin.pipeline.internal.UnnotifiedIncidents;
+import tocsin.pipeline.internal.late.LateAlerts;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -114,10 +103,7 @@ public final class AlertPipeline {
     private final Duty duty;
     private final Notifications notifications;
     private final Dispatcher dispatcher;
-    private final BacklogTable missed;
-    private final Backlog backlog;
-    private final Holds holds;
-    private final MuteExemptions exemptions;
+    private final LateAlerts late;
     private final IsolationHold isolation;
     private final OutageRecovery recovery;
     private final History history;
@@ -192,20 +178,14 @@ public final class AlertPipeline {
                         recorder,
                         registry);
         notifications.unwrap(ReceiptFollower.class).follow(replies(), this::isSilenced);
-        this.missed =
-                new BacklogTable(
-                        parts.replication().open(new BacklogSchema(settings.keepResolved()), loop),
+        this.late =
+                new LateAlerts(
+                        loop,
+                        parts.replication(),
+                        settings.keepResolved(),
                         settings.alerts().memory(),
-                        registry);
-        this.holds =
-                new Holds(
-                        parts.replication().open(new HoldSchema(), loop),
-                        loop::now,
                         this::isSource,
-                        settings.alerts().memory());
-        this.exemptions =
-                new MuteExemptions(
-                        parts.replication().open(new ExemptionSchema(), loop), loop::now);
+                        registry);
         this.isolation =
                 new IsolationHold(
                         loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
@@ -217,21 +197,10 @@ public final class AlertPipeline {
         silences.listen(this::stopSilencedSteps);
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
-        this.backlog =
-                openBacklog(
-                        new UnnotifiedIncidents(
-                                parts.replication()
-                                        .open(new OccurrenceSchema(settings.keepResolved()), loop),
-                                loop::now,
-                                settings.alerts().memory()),
-                        new Rechecks(
-                                parts.replication()
-                                        .open(new RecheckSchema(settings.keepResolved()), loop),
-                                loop,
-                                duty,
-                                settings.alerts().memory()),
-                        new MutedResolutions(entries),
-                        registry);
+        late.connect(
+                new LateAlerts.Parts(
+                        duty, alerts, silences, dispatcher, notifications, entries, recorder),
+                new LateHost());
         this.recovery =
                 new OutageRecovery(
                         new OutageRecovery.Parts(
@@ -240,7 +209,7 @@ public final class AlertPipeline {
                                 notifications,
                                 dispatcher,
                                 escalations,
-                                holds::isHeld,
+                                late::isHeld,
                                 parts.replication().isFirstStart(),
                                 this::config));
         dispatcher.flushOnlyIf(recovery::admit);
@@ -248,7 +217,7 @@ public final class AlertPipeline {
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);
         notifications.holdResolutions(isolation::resolutionWaitsUntil);
-        holds.onResumed(this::flushAsNew);
+        late.onResumed(this::flushAsNew);
         log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
@@ -363,37 +332,41 @@ public final class AlertPipeline {
                 registry);
     }
 
-    private Backlog openBacklog(
-            UnnotifiedIncidents unnotified,
-            Rechecks rechecks,
-            MutedResolutions muted,
-            PrometheusRegistry registry) {
-        return new Backlog(
-                new Backlog.Parts(
-                        loop,
-                        duty,
-                        missed,
-                        holds,
-                        exemptions,
-                        unnotified,
-                        rechecks,
-                        muted,
-                        alerts,
-                        (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),
-                        silences,
-                        dispatcher,
-                        notifications,
-                        recorder,
-                        () ->
-                                new BacklogRouting(
-                                        config.route(),
-                                        config.receivers(),
-                                        reach(),
-                                        config.inhibitRules(),
-                                        List.of(calendar.activeTimes(), calendar.muteTimes()),
-                                        notifications::groupKey)),
-                alert -> observeSource(inhibitor, alert),
-                registry);
+    private final class LateHost implements LateAlerts.Host {
+        @Override
+        public Route route() {
+            return config.route();
+        }
+
+        @Override
+        public List<Receiver> receivers() {
+            return config.receivers();
+        }
+
+        @Override
+        public Reach reach() {
+            return AlertPipeline.this.reach();
+        }
+
+        @Override
+        public List<InhibitRule> inhibitRules() {
+            return config.inhibitRules();
+        }
+
+        @Override
+        public List<MuteStage> timeIntervals() {
+            return List.of(calendar.activeTimes(), calendar.muteTimes());
+        }
+
+        @Override
+        public boolean replace(Alert alert, String origin) {
+            return input.fromBacklog(origin, () -> alerts.replace(alert));
+        }
+
+        @Override
+        public void sourceChanged(Alert alert) {
+            observeSource(inhibitor, alert);
+        }
     }
 
     private boolean isSource(Labels alert) {
@@ -434,7 +407,7 @@ public final class AlertPipeline {
         }
         dispatcher.revive(unfinished, needsResolution);
         notifications.open();
-        backlog.open();
+        late.open();
         escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
     }
 
@@ -488,10 +461,10 @@ public final class AlertPipeline {
     }
 
     private Inhibitor inhibitor(PipelineConfig from) {
-        var made = new Inhibitor(from.inhibitRules(), holds::isHeld);
+        var made = new Inhibitor(from.inhibitRules(), late::isHeld);
         Instant now = loop.now();
-        alerts.forEach(alert -> made.observe(missed.asSource(alert), now));
-        missed.held().forEach(alert -> observeSource(made, alert));
+        alerts.forEach(alert -> made.observe(late.asSource(alert), now));
+        late.waiting().forEach(alert -> observeSource(made, alert));
         return made;
     }
 
@@ -499,7 +472,7 @@ public final class AlertPipeline {
     private void observeSource(Inhibitor target, Alert alert) {
         Tracked stored = alerts.tracked(alert.fingerprint());
         Tracked source =
-                missed.asSource(
+                late.asSource(
                         stored == null ? new Tracked(alert.endingAt(alert.startsAt())) : stored);
         if (source.alert().isResolved(loop.now())) {
             target.forget(source);
@@ -519,20 +492,13 @@ public final class AlertPipeline {
         receivers.values().stream()
                 .filter(receiver -> used.contains(receiver.name()))
                 .forEach(notifications::expectReceiver);
-        var muting =
-                new Muting(
-                        Stream.of(
-                                        inhibition(inhibitor),
-                                        calendar.activeTimes(),
-                                        calendar.muteTimes(),
-                                        silencing())
-                                .map(exemptions::bypassing)
-                                .map(missed::judging)
-                                .toList(),
-                        (alert, route) ->
-                                holds.isHeld(alert)
-                                        && !missed.isMissed(alert)
-                                        && !exemptions.covers(alert, route));
+        Muting muting =
+                late.muting(
+                        List.of(
+                                inhibition(inhibitor),
+                                calendar.activeTimes(),
+                                calendar.muteTimes(),
+                                silencing()));
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 
@@ -581,7 +547,7 @@ public final class AlertPipeline {
 
             @Override
             public void changed(Tracked alert, boolean here) {
-                inhibitor.observe(missed.asSource(alert), loop.now());
+                inhibitor.observe(late.asSource(alert), loop.now());
             }
 
             @Override
@@ -622,13 +588,7 @@ public final class AlertPipeline {
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> sent) {
         List<Alert> raised = sent.stream().filter(each -> !alerts.isOutdated(each)).toList();
-        raised.forEach(holds::observe);
-        for (Alert each : raised) {
-            if (!holds.isHeld(each)) {
-                arrivals.accept(each);
-            }
-        }
-        return store(backlog.intercept(raised));
+        return store(late.raised(raised, arrivals));
     }
 
     /// Announces that rules keep these alerts firing only because late samples may come. Until a
@@ -637,21 +597,21 @@ public final class AlertPipeline {
     ///
     /// @param ended each with the end that it would get
     public void hold(List<Alert> ended) {
-        ended.forEach(backlog::hold);
+        ended.forEach(late::hold);
     }
 
     /// Announces that these alerts, which fire or are held, have fired at times when rules did not
     /// send them as firing. Each goes to the routes that would have notified it since its start,
     /// even if it is muted or held now.
     public void foundLate(List<Alert> open) {
-        open.forEach(backlog::foundLate);
+        open.forEach(late::foundLate);
     }
 
     /// Announces when alerts really fired, so that they inhibit past incidents only for that time.
     ///
     /// @param incidents all recent ones of each alert, oldest first. Only the last can be firing
     public void rewound(List<Alert> incidents) {
-        backlog.rewound(incidents);
+        late.rewound(incidents);
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.
@@ -675,10 +635,10 @@ public final class AlertPipeline {
     /// @param incidents resolved alerts with their original times. For one label set, they come
     ///   after the resolution of the previous incident and before the alert that still fires
     public CompletableFuture<Integer> putMissed(List<Alert> incidents) {
-        return store(backlog.addMissed(incidents));
+        return store(late.missed(incidents));
     }
 
-    private CompletableFuture<Integer> store(Backlog.Admitted admitted) {
+    private CompletableFuture<Integer> store(LateAlerts.Admitted admitted) {
         return input.fromRules(() -> alerts.putFromRules(admitted.passed()))
                 .thenCombine(admitted.persisted(), (rejected, _) -> rejected);
     }
@@ -707,7 +667,7 @@ public final class AlertPipeline {
                         escalations,
                         receipts,
                         silences,
-                        missed,
+                        late,
                         current());
         return views.alert(alert)
                 .map(view -> new Explainer(sources, view, events, scope, loop.now()).explain());

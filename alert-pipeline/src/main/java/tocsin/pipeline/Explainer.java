@@ -29,8 +29,7 @@ import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
-import tocsin.pipeline.internal.BacklogEntry;
-import tocsin.pipeline.internal.BacklogTable;
+import tocsin.pipeline.internal.late.LateAlerts;
 import tocsin.reason.Reason;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Receipts;
@@ -63,7 +62,7 @@ final class Explainer {
             Escalations escalations,
             Receipts receipts,
             Silences silences,
-            BacklogTable backlog,
+            LateAlerts late,
             Views.Current current) {}
 
     /// The alert's group on a route.
@@ -94,7 +93,7 @@ final class Explainer {
     private final List<Event> events;
     private final Optional<Scope> scope;
     private final Instant now;
-    private final Optional<BacklogEntry> missed;
+    private final Optional<String> missed;
     private final List<DeliveryStatus> statuses = new ArrayList<>();
 
     /// @param events the alert's history, oldest first; the notification log has only each group's
@@ -113,7 +112,7 @@ final class Explainer {
         this.events = events;
         this.scope = scope;
         this.now = now;
-        this.missed = sources.backlog().missed(alert);
+        this.missed = sources.late().origin(alert);
     }
 
     Explanation explain() {
@@ -127,7 +126,7 @@ final class Explainer {
                 alert.isResolved(now) ? ended : "firing",
                 routes,
                 DeliveryStatus.verdict(statuses)
-                        + missed.map(incident -> " (" + incident.origin() + ")").orElse(""),
+                        + missed.map(origin -> " (" + origin + ")").orElse(""),
                 DeliveryStatus.reason(statuses));
     }
 
@@ -203,7 +202,8 @@ final class Explainer {
 
     /// Why a route would not have notified the alert, if it is a missed incident.
     private Optional<Muted> skipped(Route route) {
-        return missed.map(incident -> incident.skips().get(route.id()))
+        return sources.late()
+                .skipped(alert, route)
                 .map(skip ->
                         new Muted(
                                 skip.reason(),

@@ -1,5 +1,4 @@
-/// Notifies the incidents that rules find in a backlog. This package is not API: its types can
-/// change in any release.
+/// Parts of the pipeline that are not API: their types can change in any release.
 @NullMarked
 package tocsin.pipeline.internal;
 

@@ -14,6 +14,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.util.List;
@@ -162,6 +164,29 @@ class ArchitectureTest {
             }
         }
         assertThat(found).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tocsin.pipeline.internal.late, LateAlerts",
+        "tocsin.rules.internal.backlog, Arrivals Backlogs",
+        "tocsin.rules.internal.rewind, Rewinder RewindableGroup"
+    })
+    void lateDataIsUsedOnlyThroughItsEntryClasses(String layer, String entries) {
+        var used = new TreeSet<String>();
+        for (JavaClass type : CLASSES) {
+            if (!isIn(type, List.of(layer))) {
+                type.getDirectDependenciesFromSelf().stream()
+                        .map(Dependency::getTargetClass)
+                        .filter(target -> isIn(target, List.of(layer)))
+                        .forEach(target ->
+                                used.add(
+                                        target.getName()
+                                                .substring(layer.length() + 1)
+                                                .split("\\$")[0]));
+            }
+        }
+        assertThat(used).containsExactlyInAnyOrder(entries.split(" "));
     }
 
     @Test

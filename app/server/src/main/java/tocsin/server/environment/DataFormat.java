@@ -20,12 +20,8 @@ import tocsin.oncall.internal.HeartbeatSchema;
 import tocsin.oncall.internal.OverrideSchema;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
-import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.DeferredSchema;
-import tocsin.pipeline.internal.ExemptionSchema;
-import tocsin.pipeline.internal.HoldSchema;
-import tocsin.pipeline.internal.OccurrenceSchema;
-import tocsin.pipeline.internal.RecheckSchema;
+import tocsin.pipeline.internal.late.LateAlerts;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
@@ -64,15 +60,11 @@ public final class DataFormat {
     /// The schemas of all replicated maps. Only for decoding: their retention is not configured.
     public static List<MapSchema<?, ?>> maps() {
         var maps = new ArrayList<>(RuleMaps.schemas());
+        maps.addAll(LateAlerts.schemas());
         maps.addAll(
                 List.of(
                         new AckSchema(Duration.ZERO),
                         new AlertSchema(Duration.ZERO),
-                        new BacklogSchema(Duration.ZERO),
-                        new HoldSchema(),
-                        new ExemptionSchema(),
-                        new OccurrenceSchema(Duration.ZERO),
-                        new RecheckSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DeferredSchema(),

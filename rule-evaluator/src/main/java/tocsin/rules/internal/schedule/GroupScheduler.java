@@ -15,6 +15,8 @@ import tocsin.rules.internal.ownership.OwnershipStateMachine;
 import tocsin.rules.internal.ownership.RuleMembers;
 import tocsin.rules.internal.ownership.StateRecovery;
 import tocsin.rules.internal.replicated.GroupAssignments;
+import tocsin.rules.internal.rewind.RewindableGroup;
+import tocsin.rules.internal.rewind.Rewinder;
 import tocsin.rules.internal.state.Tick;
 import tocsin.rules.internal.time.Slots;
 
@@ -35,7 +37,8 @@ import java.util.stream.Collectors;
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
 /// skipped. Evaluations missed during downtime or an outage of the storage run later, at their
 /// original timestamps. Confined to the rules loop.
-final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.Listener {
+final class GroupScheduler
+        implements OwnershipStateMachine.Schedule, SlotTimer.Listener, RewindableGroup {
     /// This many overruns in a row indicate a slow group. A single one may be a process pause.
     private static final int SLOW_AFTER_OVERRUNS = 2;
 
@@ -46,6 +49,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
     private final RuleGroup group;
     private final RuleContext context;
     private final DependencyBarrier barrier;
+    private final PushedSamples samples;
     private final Rewinder rewinder;
     private final Duration interval;
     private final Slots slots;
@@ -93,14 +97,15 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             RuleMembers members,
             GroupAssignments assignments,
             DependencyBarrier barrier,
-            Rewinder rewinder) {}
+            PushedSamples samples) {}
 
     GroupScheduler(RuleGroup group, Shared shared) {
         this.group = group;
         this.context = shared.context();
         RuleMembers members = shared.members();
         this.barrier = shared.barrier();
-        this.rewinder = shared.rewinder();
+        this.samples = shared.samples();
+        this.rewinder = samples.rewinder();
         this.interval = group.interval();
         this.slots =
                 Slots.of(
@@ -108,18 +113,19 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                         group.spec().name(),
                         group.spec().extensions().phase(),
                         interval);
-        this.evaluator = new GroupEvaluator(group, context, rewinder);
+        this.evaluator = new GroupEvaluator(group, context, samples);
         this.recovery = new StateRecovery(group, context, members);
         this.planner = new CatchUpPlanner(group, context, slots);
         this.ownership =
                 new OwnershipStateMachine(
                         group, context, members, shared.assignments(), recovery, this);
         this.timer =
-                new SlotTimer(context.loop(), slots, interval, () -> rewinder.settle(group), this);
+                new SlotTimer(context.loop(), slots, interval, () -> samples.settle(group), this);
         this.reach = new RewindReach(group, context, members, recovery, ownership, timer);
     }
 
-    RuleGroup group() {
+    @Override
+    public RuleGroup group() {
         return group;
     }
 
@@ -218,7 +224,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             startedThrough = Slots.millis(last);
             finishedThrough = startedThrough;
         }
-        rewinder.evaluating(group, startedThrough);
+        samples.evaluating(group, startedThrough);
         group.rules().forEach(rule -> rule.state().definedSince(now));
         context.metrics().groupStarted(group.key(), interval, group.rules().size());
         barrier.begins(group.key(), slots, last.plus(interval));
@@ -271,7 +277,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
             due.addAll(missed);
             catchingUp = true;
         }
-        rewinder.acquired(group, handedOver);
+        samples.acquired(group, handedOver);
         if (lacksResults) {
             group.alertingRules().forEach(rule -> rewinder.rewind(rule, recovery.lastEvaluation()));
         }
@@ -423,7 +429,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                 Collections.max(
                         List.of(
                                 tick.isPast() ? unsettled : Duration.ZERO,
-                                rewinder.untilResumed(group)));
+                                samples.untilResumed(group)));
         if (wait.isPositive() && !startScheduled) {
             startScheduled = true;
             context.loop()
@@ -441,7 +447,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         reach.learnPast();
         rewinder.noticeLateSamples();
         startedThrough = Collections.max(List.of(startedThrough, tick.slot()));
-        rewinder.evaluating(group, tick.slot());
+        samples.evaluating(group, tick.slot());
         if (!ownership.hasUsableSamples()) {
             planner.giveBack(tick.slot());
             recordLater(tick.slot());
@@ -592,34 +598,35 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
         }
     }
 
-    /// Whether this member runs a rule.
-    boolean evaluates(Rule rule) {
+    @Override
+    public boolean evaluates(Rule rule) {
         return !group.needsOwner(rule) || ownership.isOwner();
     }
 
-    Slots slots() {
+    @Override
+    public Slots slots() {
         return slots;
     }
 
-    /// The newest time whose samples an evaluation has begun to read.
-    Instant startedThrough() {
+    @Override
+    public Instant startedThrough() {
         return awaitsPredecessor ? context.loop().now() : startedThrough;
     }
 
-    /// The time of the last finished evaluation, which a rewind must reach.
-    Instant evaluatedThrough() {
+    @Override
+    public Instant evaluatedThrough() {
         return ownership.isOwner()
                 ? context.progress().lastEvaluation(group.key())
                 : finishedThrough;
     }
 
     /// Whether evaluations take longer than the interval, so that the group is never idle.
-    boolean isSlow() {
+    private boolean isSlow() {
         return overruns >= SLOW_AFTER_OVERRUNS;
     }
 
-    /// Whether it will shortly be ready for a rewind, after a reload or a change of owner.
-    boolean isResuming() {
+    @Override
+    public boolean isResuming() {
         return timer.lastSlot().isEmpty()
                 || (ownership.isAssigned()
                         && (!ownership.isOwner()
@@ -627,23 +634,37 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.
                                 || evaluatedThrough().isAfter(startedThrough)));
     }
 
-    boolean mayRewind() {
-        return !stopped && ownership.hasUsableSamples() && rewinder.cutOffSince().isEmpty();
+    @Override
+    public BooleanSupplier rewindPermit() {
+        boolean owner = ownership.isOwner();
+        long term = ownership.term();
+        return () -> mayRewind() && ownership.isOwner() == owner && ownership.term() == term;
     }
 
-    boolean isReadyToRewind() {
+    @Override
+    public boolean mayFinishRewind() {
+        return !running || isSlow();
+    }
+
+    private boolean mayRewind() {
+        return !stopped && ownership.hasUsableSamples() && samples.cutOffSince().isEmpty();
+    }
+
+    @Override
+    public boolean isReadyToRewind() {
         return mayRewind()
-                && !rewinder.hasJustRejoined()
+                && !samples.hasJustRejoined()
                 && !isResuming()
                 && (!ownership.isOwner() || isUpToDate());
     }
 
-    RewindReach reach() {
+    @Override
+    public RewindReach reach() {
         return reach;
     }
 
-    /// Publishes the state that a rewind has left.
-    void rewound() {
+    @Override
+    public void rewound() {
         Instant since = context.progress().evaluatedSince(group.key(), group.rulesHash());
         if (ownership.isOwner() && !running && since.isBefore(Instant.MAX)) {
             evaluator.checkpointAgain(evaluatedThrough(), ownership.epoch());

@@ -3,6 +3,7 @@ package tocsin.rules.internal.schedule;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.rules.GroupOwnership;
+import tocsin.rules.internal.backlog.Arrivals;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.time.Deadline;

@@ -8,6 +8,7 @@ import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.ownership.OwnershipStateMachine;
 import tocsin.rules.internal.ownership.RuleMembers;
 import tocsin.rules.internal.ownership.StateRecovery;
+import tocsin.rules.internal.rewind.RewindableGroup;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 
 /// Says how far back the rules of a group may be evaluated again. Confined to the rules loop.
-final class RewindReach {
+final class RewindReach implements RewindableGroup.Reach {
     private final RuleGroup group;
     private final RuleContext context;
     private final RuleMembers members;
@@ -59,8 +60,8 @@ final class RewindReach {
         }
     }
 
-    /// The oldest time within the limit of a rewind.
-    Instant horizon() {
+    @Override
+    public Instant horizon() {
         Duration reach =
                 group.interval()
                         .multipliedBy(context.settings().operation().mostCaughtUp())
@@ -70,8 +71,8 @@ final class RewindReach {
                 .minus(Collections.min(List.of(reach, context.timing().rewinding().reach())));
     }
 
-    /// The time before which a rule did not apply, or this member lacks samples that it reads.
-    Instant floor(Rule rule) {
+    @Override
+    public Instant floor(Rule rule) {
         learnPast();
         Duration reach =
                 rule.expression()

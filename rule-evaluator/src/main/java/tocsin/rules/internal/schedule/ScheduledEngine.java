@@ -87,7 +87,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                         members,
                         assignments,
                         new DependencyBarrier(loop),
-                        new Rewinder(around, context, groups));
+                        new PushedSamples(around, context, groups));
         this.balancer = new Balancer(context, members);
         this.drift = new ConfigDrift(context, members);
         around.ownership().watch(() -> loop.surely(this::refreshSoon));
@@ -141,7 +141,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
             Map<String, OwnershipStateMachine> ownerships = ownerships();
             ownerships.values().forEach(OwnershipStateMachine::checkForStall);
             balancer.balance(ownerships);
-            shared.rewinder().renew();
+            shared.samples().renew();
             context.loop().after(context.timing().ownership().balancePeriod(), this::maintain);
         }
     }
@@ -257,7 +257,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
             scheduler.waitsFor(graph.inputs().getOrDefault(key, Set.of()));
             groups.put(key, scheduler);
         });
-        shared.rewinder().rulesLoaded();
+        shared.samples().rulesLoaded();
         starts.forEach(Runnable::run);
         previous.values().forEach(this::remove);
         started = true;
@@ -351,7 +351,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
 
     private CompletableFuture<Void> stopGroups() {
         stopped = true;
-        shared.rewinder().stop();
+        shared.samples().stop();
         var released = new ArrayList<CompletableFuture<Void>>();
         for (GroupScheduler scheduler : groups.values()) {
             var done = new CompletableFuture<Void>();
@@ -363,7 +363,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         }
         groups.clear();
         current = Map.of();
-        shared.rewinder().rulesLoaded();
+        shared.samples().rulesLoaded();
         return CompletableFuture.allOf(released.toArray(CompletableFuture<?>[]::new))
                 .thenRun(members::withdraw);
     }

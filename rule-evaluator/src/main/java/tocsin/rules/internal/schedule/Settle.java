@@ -1,5 +1,8 @@
 package tocsin.rules.internal.schedule;
 
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import tocsin.loop.EventLoop;
 import tocsin.rules.internal.time.RuleTiming;
 
@@ -37,6 +40,16 @@ final class Settle {
         this.timing = timing;
         this.cap = cap;
         this.startNanos = loop.monotonicNanos();
+    }
+
+    void register(PrometheusRegistry registry) {
+        GaugeWithCallback.builder()
+                .name("tocsin_rule_settle_seconds")
+                .help(
+                        "How long evaluations wait after their time, so that they read whole"
+                                + " scrapes.")
+                .callback(into -> into.call(get().toMillis() / 1e3))
+                .register(registry);
     }
 
     /// Counts a batch whose oldest sample was this many milliseconds old.

@@ -1,0 +1,12 @@
+/// Repeats past evaluations on the samples that have arrived since. Other packages use only
+/// `Rewinder`, and give it each group as a `RewindableGroup`. This package is not API.
+///
+/// ```
+/// 12:10:00  samples since 12:00 are due. The rules that select them are marked, and their readers
+/// 12:10:01  no mark has come for a second. A round evaluates 12:00:00, 12:00:30 and so on
+/// 12:10:02  it reaches the last evaluation, and replaces the rules' state and results
+/// ```
+@NullMarked
+package tocsin.rules.internal.rewind;
+
+import org.jspecify.annotations.NullMarked;
