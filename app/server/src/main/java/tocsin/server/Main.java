@@ -69,11 +69,8 @@ public final class Main {
 
     private static int serve(PrintStream out, String... arguments) {
         return switch (CommandLineReader.read(arguments)) {
-            case Request.Help(String text) -> {
-                out.print(text + "\nSubcommands, each with its own --help:\n" + Cli.list());
-                out.print(
-                        "  demo: Start a temporary member with example alerts, or three with"
-                                + " --cluster.\n");
+            case Request.Help _ -> {
+                out.print(ProgramHelp.usage());
                 out.flush();
                 yield 0;
             }

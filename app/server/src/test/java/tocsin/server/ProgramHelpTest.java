@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.server.flags.CommandLineReader;
+
 class ProgramHelpTest {
     private static String output(String line) {
         return ProgramHelp.output(line.split(" ", -1)).orElseThrow();
@@ -26,6 +28,22 @@ class ProgramHelpTest {
     })
     void completesCommandsFlagsAndValues(String typed, String candidate) {
         assertThat(output("--completion-bash " + typed).lines()).contains(candidate);
+    }
+
+    @Test
+    void helpListsTheCommandsFirstAndThenEveryFlagWithItsDefault() {
+        assertThat(CommandLineReader.read("--help"))
+                .isInstanceOf(CommandLineReader.Request.Help.class);
+        String help = ProgramHelp.usage();
+        assertThat(help.lines().limit(10)).anyMatch(line -> line.startsWith("  ack add "));
+        assertThat(help)
+                .containsSubsequence("  demo ", "  explain ", "--config.file=")
+                .contains(
+                        "--cluster.peer=ADDRESS",
+                        "--web.route-prefix=PATH",
+                        "--data.retention=5d",
+                        "--query.max-concurrency=20",
+                        "--[no-]log.silences ");
     }
 
     @Test

@@ -66,6 +66,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -135,11 +136,17 @@ public final class Cli {
         return Map.copyOf(all);
     }
 
+    /// The first arguments that select a subcommand.
+    public static Set<String> names() {
+        var names = new HashSet<>(SUBCOMMANDS.keySet());
+        names.addAll(ALIASES);
+        names.add("help");
+        return names;
+    }
+
     /// Whether an argument is a subcommand.
     public static boolean has(String argument) {
-        return SUBCOMMANDS.containsKey(argument)
-                || ALIASES.contains(argument)
-                || argument.equals("help");
+        return names().contains(argument);
     }
 
     /// Runs a subcommand on the standard streams.
@@ -254,11 +261,6 @@ public final class Cli {
         return group;
     }
 
-    /// A line for each subcommand, with its description.
-    public static String list() {
-        return CommandList.of(definition("tocsin"));
-    }
-
     /// All subcommands with their flags, for help and completion.
     public static CommandLine definition(String program) {
         var none = new Streams(InputStream.nullInputStream(), System.out, System.err);
@@ -277,10 +279,7 @@ public final class Cli {
             CommandLine line, String program, Globals globals, ConfigDefaults defaults) {
         PrintStream err = globals.streams().err();
         giveHelp(line);
-        line.getHelpSectionMap()
-                .put(
-                        CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                        _ -> CommandList.of(line));
+        CommandList.putFirst(line, "Flags of all commands");
         return line.setAbbreviatedOptionsAllowed(false)
                 .setTrimQuotes(false)
                 .setUnmatchedOptionsArePositionalParams(false)
@@ -308,13 +307,11 @@ public final class Cli {
 
     private static String reason(ParameterException e) {
         if (e instanceof UnmatchedArgumentException unmatched) {
-            String argument = unmatched.getUnmatched().getFirst();
-            if (argument.startsWith("--")) {
-                return "unknown long flag '" + argument.split("=", 2)[0] + "', try --help";
-            }
-            return argument.startsWith("-")
-                    ? "unknown short flag '" + argument + "', try --help"
-                    : "unexpected " + argument + ", try --help";
+            CommandLine command = e.getCommandLine();
+            return UnknownArgument.describe(
+                    unmatched.getUnmatched().getFirst(),
+                    command.getCommandSpec(),
+                    command.getSubcommands().keySet());
         }
         return e.getMessage() == null ? "wrong usage, try --help" : e.getMessage();
     }

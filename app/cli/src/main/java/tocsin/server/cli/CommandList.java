@@ -1,14 +1,34 @@
 package tocsin.server.cli;
 
 import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
 /// Lists the subcommands for `--help`.
-final class CommandList {
+public final class CommandList {
     private CommandList() {}
+
+    /// Makes a program's help list its subcommands before its flags.
+    public static void putFirst(CommandLine program, String flagsHeading) {
+        UsageMessageSpec usage = program.getCommandSpec().usageMessage();
+        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> of(program));
+        usage.commandListHeading("%nCommands, each with its own --help:%n")
+                .optionListHeading("%n" + flagsHeading + ":%n")
+                .sectionKeys(
+                        List.of(
+                                UsageMessageSpec.SECTION_KEY_SYNOPSIS_HEADING,
+                                UsageMessageSpec.SECTION_KEY_SYNOPSIS,
+                                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                                UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING,
+                                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                                UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING,
+                                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                                UsageMessageSpec.SECTION_KEY_FOOTER));
+    }
 
     /// One line for each nested subcommand.
     static String of(CommandLine line) {

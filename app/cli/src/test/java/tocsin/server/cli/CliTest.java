@@ -357,7 +357,10 @@ class CliTest {
     @Test
     void everySubcommandHasHelp() {
         List<String> subcommands =
-                Cli.list().lines().map(line -> line.strip().split(" {2,}", 2)[0]).toList();
+                CommandList.of(Cli.definition("tocsin"))
+                        .lines()
+                        .map(line -> line.strip().split(" {2,}", 2)[0])
+                        .toList();
         assertThat(subcommands)
                 .contains("silence add", "check-config", "check rules", "outbox retry");
         for (String subcommand : subcommands) {
@@ -385,5 +388,14 @@ class CliTest {
                 });
         assertThat(CliRun.of("amtool", "--version").out())
                 .matches("(?s)amtool, version \\d+\\.\\d+.*");
+    }
+
+    @Test
+    void aMistypedSubcommandOrFlagGetsASuggestion() {
+        assertThat(CliRun.of("check", "rulse", "a.yml").err()).contains("Did you mean 'rules'?");
+        assertThat(CliRun.of("amtool", "alret").err()).contains("Did you mean 'alert'?");
+
+        assertThat(CliRun.of("silence", "add", "--coment=x", "a=b").err())
+                .contains("Did you mean '--comment'?");
     }
 }

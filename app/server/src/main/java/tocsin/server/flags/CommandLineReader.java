@@ -12,9 +12,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import tocsin.duration.DurationText;
 import tocsin.duration.GoDuration;
+import tocsin.server.cli.Cli;
+import tocsin.server.cli.UnknownArgument;
 import tocsin.version.Version;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -28,7 +32,7 @@ public final class CommandLineReader {
         /// Start the server.
         record Serve(Options options) implements Request {}
 
-        /// Print the help and exit with status 0.
+        /// Print the help and exit with status 0. The text has only the flags.
         record Help(String text) implements Request {}
 
         /// Print the text and exit with status 0.
@@ -155,14 +159,8 @@ public final class CommandLineReader {
     }
 
     private static String unknown(String argument) {
-        if (argument.startsWith("--")) {
-            int equals = argument.indexOf('=');
-            String name = equals < 0 ? argument : argument.substring(0, equals);
-            return "unknown long flag '" + name + "', try --help";
-        }
-        if (argument.startsWith("-") && argument.length() > 1) {
-            return "unknown short flag '" + argument.substring(0, 2) + "', try --help";
-        }
-        return "unexpected " + argument + ", try --help";
+        var commands = new HashSet<>(Cli.names());
+        commands.addAll(List.of("demo", "server", "alertmanager"));
+        return UnknownArgument.describe(argument, definition().getCommandSpec(), commands);
     }
 }

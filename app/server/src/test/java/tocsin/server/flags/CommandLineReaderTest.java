@@ -204,17 +204,9 @@ class CommandLineReaderTest {
     }
 
     @Test
-    void helpShowsEveryFlagWithItsDefault() {
-        assertThat(CommandLineReader.read("--help"))
-                .isInstanceOfSatisfying(
-                        Request.Help.class,
-                        help ->
-                                assertThat(help.text())
-                                        .contains(
-                                                "--cluster.peer=ADDRESS",
-                                                "--web.route-prefix=PATH",
-                                                "--data.retention=5d",
-                                                "--query.max-concurrency=20",
-                                                "--[no-]log.silences "));
+    void aMistypedCommandOrFlagGetsASuggestion() {
+        assertThat(refused("explian", "DiskFull", "--at=1h")).endsWith("Did you mean 'explain'?");
+        assertThat(refused("dmeo")).endsWith("Did you mean 'demo'?");
+        assertThat(refused("--config-file=a.yml")).endsWith("Did you mean '--config.file'?");
     }
 }

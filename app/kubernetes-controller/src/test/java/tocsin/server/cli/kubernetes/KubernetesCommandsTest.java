@@ -12,7 +12,8 @@ class KubernetesCommandsTest {
     @ValueSource(strings = {"sync", "check", "convert", "sync-rules"})
     void everySubcommandIsListedAndHasHelp(String name) {
         assertThat(Cli.has("kubernetes")).isTrue();
-        assertThat(Cli.list()).contains("  kubernetes " + name + " ");
+        assertThat(Cli.definition("tocsin").getUsageMessage())
+                .contains("  kubernetes " + name + " ");
         for (String flag : new String[] {"--help", "-h"}) {
             CommandRun run = CommandRun.of("kubernetes", name, flag);
             assertThat(run.out()).startsWith("Usage: tocsin kubernetes " + name + " ");
