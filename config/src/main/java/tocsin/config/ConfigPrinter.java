@@ -1,7 +1,9 @@
 package tocsin.config;
 
-import tocsin.config.Printable.Block;
-import tocsin.config.Printable.Items;
+import tocsin.config.internal.GoYaml;
+import tocsin.config.internal.Printable;
+import tocsin.config.internal.Printable.Block;
+import tocsin.config.internal.Printable.Items;
 import tocsin.config.internal.Shapes;
 import tocsin.config.internal.Shapes.Default;
 import tocsin.config.internal.Shapes.Field;

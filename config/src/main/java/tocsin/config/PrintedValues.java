@@ -2,10 +2,11 @@ package tocsin.config;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.Printable.Block;
-import tocsin.config.Printable.Items;
-import tocsin.config.Printable.Plain;
-import tocsin.config.Printable.Text;
+import tocsin.config.internal.Printable;
+import tocsin.config.internal.Printable.Block;
+import tocsin.config.internal.Printable.Items;
+import tocsin.config.internal.Printable.Plain;
+import tocsin.config.internal.Printable.Text;
 import tocsin.duration.DurationText;
 import tocsin.duration.GoDuration;
 import tocsin.labels.Matcher;
@@ -256,10 +257,7 @@ final class PrintedValues {
 
     private static Printable any(YamlNode node) {
         return switch (node) {
-            case Scalar scalar ->
-                    scalar.plain() && GoYaml.isOtherThanText(scalar.text())
-                            ? new Plain(scalar.isNull() ? "null" : scalar.text(), false)
-                            : new Text(scalar.text());
+            case Scalar scalar -> Printable.of(scalar);
             case Sequence sequence ->
                     new Items(
                             sequence.items().stream().<Printable>map(PrintedValues::any).toList(),

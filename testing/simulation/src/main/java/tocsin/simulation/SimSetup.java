@@ -122,7 +122,8 @@ final class SimSetup {
                 List.of(),
                 PerSource.read(Path.of("tocsin.yml"), own),
                 SourceTimeout.read(Path.of("tocsin.yml"), own),
-                tocsin.onCall());
+                tocsin.onCall(),
+                own);
     }
 
     /// The same for a member that notifies nobody itself.

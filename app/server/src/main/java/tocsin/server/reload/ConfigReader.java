@@ -174,7 +174,8 @@ public final class ConfigReader {
                 files.perSource(),
                 own.map(path -> SourceTimeout.read(path, ownFile.text()))
                         .orElse(SourceTimeout.DEFAULT),
-                ownFile.onCall());
+                ownFile.onCall(),
+                ownFile.text());
     }
 
     /// Records that a configuration is being put in force, and applies its `destinations`.

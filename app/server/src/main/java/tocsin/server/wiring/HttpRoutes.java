@@ -3,6 +3,7 @@ package tocsin.server.wiring;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.config.Scopes;
+import tocsin.config.internal.OwnFilePrinter;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
@@ -203,6 +204,7 @@ record HttpRoutes(
                                                 .unwrap(OnCallHost.class)
                                                 .rosters(),
                                         member.onCall().calendars(),
+                                        member.onCall().heartbeats(),
                                         member.pipeline().loop()))));
         pages.add(
                 new ClusterResource(
@@ -447,7 +449,12 @@ record HttpRoutes(
                 () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
                 outbox,
                 new MatcherParser(options.matchers(), "ui")::list,
-                new Build(started, versions, reader::refused, member.memory()::problems),
+                new Build(
+                        started,
+                        versions,
+                        reader::refused,
+                        member.memory()::problems,
+                        () -> OwnFilePrinter.print(member.config().current().ownText())),
                 new ScopedSilences(silences()),
                 console.notebooks(),
                 member.teams(),

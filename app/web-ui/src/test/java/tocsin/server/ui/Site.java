@@ -118,7 +118,8 @@ public final class Site implements AutoCloseable {
                                         FakeAlerting.NOW,
                                         new LinkedHashMap<>(Map.of("Tocsin", "9.9")),
                                         () -> refused,
-                                        List::of),
+                                        List::of,
+                                        () -> ""),
                                 loop.ask(this::silenceService).join(),
                                 loop.ask(() ->
                                                 new NotebookStore(

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /// @param ruleEngineYaml the equivalent `prometheus.yml`
 /// @param teamFiles the files that `tocsin.yml` gives to teams
 /// @param onCall the escalation steps and schedules
+/// @param ownText `tocsin.yml` as it was read, with its secrets
 public record Configuration(
         long hash,
         AlertmanagerFile.Read routing,
@@ -36,7 +37,8 @@ public record Configuration(
         List<TeamDocument> teamFiles,
         List<PerSource> perSource,
         SourceTimeout sourceTimeout,
-        OnCallConfig onCall) {
+        OnCallConfig onCall,
+        String ownText) {
     /// Copies the lists.
     public Configuration {
         rules = List.copyOf(rules);
@@ -60,7 +62,8 @@ public record Configuration(
                 teamFiles,
                 List.of(),
                 SourceTimeout.DEFAULT,
-                OnCallConfig.NONE);
+                OnCallConfig.NONE,
+                "");
     }
 
     /// 48 bits of a text's digest, so that it fits a gauge.
@@ -96,7 +99,8 @@ public record Configuration(
                 teamFiles,
                 perSource,
                 sourceTimeout,
-                all);
+                all,
+                ownText);
     }
 
     /// Whom its receivers reach, without overrides and the events of calendars.

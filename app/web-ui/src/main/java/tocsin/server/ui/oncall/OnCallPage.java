@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Schedule;
@@ -59,8 +60,9 @@ public final class OnCallPage {
 
     /// What the page reads and changes.
     ///
-    /// @param loop that of the rosters and calendars
-    public record Ports(Rosters rosters, Calendars calendars, EventLoop loop) {
+    /// @param loop that of the rosters, calendars and heartbeats
+    public record Ports(
+            Rosters rosters, Calendars calendars, Heartbeats heartbeats, EventLoop loop) {
         /// The schedules in the scope of the request.
         List<Roster> visible() {
             return rosters.all().stream()

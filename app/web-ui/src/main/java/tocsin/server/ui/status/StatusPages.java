@@ -100,7 +100,9 @@ public final class StatusPages {
             List<Fact> versions,
             Optional<Ago> refused,
             List<String> overload,
-            String configuration) {}
+            String configuration,
+            boolean seesOwnFile,
+            String ownFile) {}
 
     @GET
     @Path("receivers")
@@ -200,13 +202,15 @@ public final class StatusPages {
         var versions = new ArrayList<Fact>();
         build.versions().forEach((name, value) -> versions.add(new Fact(name, value)));
         Instant now = alerting.now();
-        // The server's problems can name any team's metrics.
+        // The server's problems and tocsin.yml can name any team.
         boolean unconfined = Caller.current().grant(Role.VIEWER).flatMap(Grant::scope).isEmpty();
         return new Status(
                 Ago.of(build.started(), now),
                 versions,
                 build.refused().get().filter(_ -> unconfined).map(at -> Ago.of(at, now)),
                 unconfined ? build.overload().get() : List.of(),
-                alerting.configuration());
+                alerting.configuration(),
+                unconfined,
+                unconfined ? build.ownFile().get() : "");
     }
 }

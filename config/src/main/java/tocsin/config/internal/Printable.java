@@ -1,12 +1,21 @@
-package tocsin.config;
+package tocsin.config.internal;
+
+import tocsin.yaml.YamlNode.Scalar;
 
 import java.util.List;
 import java.util.SequencedMap;
 
 /// A value of a printed configuration.
-sealed interface Printable {
+public sealed interface Printable {
     /// Whether it may be omitted.
     boolean isEmpty();
+
+    /// A scalar with the type that it was written with.
+    static Printable of(Scalar scalar) {
+        return scalar.plain() && GoYaml.isOtherThanText(scalar.text())
+                ? new Plain(scalar.isNull() ? "null" : scalar.text(), false)
+                : new Text(scalar.text());
+    }
 
     /// A text, which gets quotes if it needs them.
     record Text(String text) implements Printable {

@@ -1,9 +1,9 @@
-package tocsin.config;
+package tocsin.config.internal;
 
-import tocsin.config.Printable.Block;
-import tocsin.config.Printable.Items;
-import tocsin.config.Printable.Plain;
-import tocsin.config.Printable.Text;
+import tocsin.config.internal.Printable.Block;
+import tocsin.config.internal.Printable.Items;
+import tocsin.config.internal.Printable.Plain;
+import tocsin.config.internal.Printable.Text;
 import tocsin.metering.internal.RequestMemory;
 
 import java.util.Set;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /// Prints YAML with the quoting and line folding of Go's library, so that the output can be
 /// compared with Alertmanager's.
-final class GoYaml {
+public final class GoYaml {
     private static final int WIDTH = 80;
     private static final Set<String> WORDS =
             Set.of(
@@ -35,7 +35,7 @@ final class GoYaml {
 
     private GoYaml() {}
 
-    static String print(Block top) {
+    public static String print(Block top) {
         var printer = new GoYaml();
         printer.block(top, 0, false);
         return printer.out.toString();
