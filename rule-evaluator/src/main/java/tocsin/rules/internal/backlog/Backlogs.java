@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -50,20 +49,20 @@ public final class Backlogs {
 
     private final long started;
 
-    private volatile long previousEnded = Long.MIN_VALUE;
+    private volatile Optional<Long> previousEnded = Optional.empty();
 
-    private final AtomicLong oldestArriving = new AtomicLong(Long.MAX_VALUE);
+    private final EarliestTime oldestArriving = new EarliestTime();
 
     /// When the first of the backlogs began to arrive that have become due since the last sweep,
     /// and their oldest timestamp.
-    private final AtomicLong dueSince = new AtomicLong(Long.MAX_VALUE);
+    private final EarliestTime dueSince = new EarliestTime();
 
-    private final AtomicLong dueFrom = new AtomicLong(Long.MAX_VALUE);
+    private final EarliestTime dueFrom = new EarliestTime();
 
-    private final AtomicLong dueBeforeStart = new AtomicLong(Long.MAX_VALUE);
+    private final EarliestTime dueBeforeStart = new EarliestTime();
 
     /// When a fault explains the late samples that arrive, so that they are no jitter.
-    private volatile Range disturbed = new Range(Long.MIN_VALUE, Long.MIN_VALUE);
+    private volatile Optional<Range> disturbed = Optional.empty();
 
     /// The timestamps of late samples.
     public record Range(long oldest, long newest) {
@@ -72,36 +71,69 @@ public final class Backlogs {
         }
     }
 
+    /// What the samples of a run have shown so far.
+    private enum State {
+        /// They were only a little late.
+        JITTER,
+        /// One was too old for jitter.
+        BEHIND,
+        /// They have arrived faster than real time, although none was old. The interval is short.
+        BRIEF_BACKLOG,
+        /// They were old, and have arrived faster than real time.
+        BACKLOG;
+
+        boolean wasOld() {
+            return this == BEHIND || this == BACKLOG;
+        }
+
+        boolean isBacklog() {
+            return this == BRIEF_BACKLOG || this == BACKLOG;
+        }
+
+        State afterOldSample() {
+            return isBacklog() ? BACKLOG : BEHIND;
+        }
+
+        State afterAgeFell() {
+            return wasOld() ? BACKLOG : BRIEF_BACKLOG;
+        }
+    }
+
+    /// Late samples that no rewind has been asked to cover.
+    ///
+    /// @param since when the first of them arrived
+    private record Unreported(Range range, long since) {}
+
     /// Guarded by its own lock.
     private final class Run {
         private final ReentrantLock lock = new ReentrantLock();
         private final boolean ofOneSeries;
         private SteadyAge age;
         private long lastArrival;
-        private long oldest = Long.MAX_VALUE;
-        private long newest = Long.MIN_VALUE;
-        private long peakAge = Long.MIN_VALUE;
+        private long oldest;
+        private long newest;
+        private long peakAge;
         private long count;
-        private boolean backlog;
+        private State state = State.JITTER;
 
         /// The first timestamp of its late samples, and of those that led up to them.
-        private long lateFrom = Long.MAX_VALUE;
+        private long lateFrom;
 
         /// When the first of them arrived.
-        private long lateSince = Long.MAX_VALUE;
+        private long lateSince;
 
-        private @Nullable Range unreported;
+        private @Nullable Unreported unreported;
 
-        /// When the first of those arrived.
-        private long unreportedSince;
-
-        /// Whether a sample was too old for jitter.
-        private boolean wasOld;
-
-        Run(long now, boolean ofOneSeries) {
+        /// Begins a run at a late sample, which is still to be added.
+        Run(long timestamp, long now, boolean ofOneSeries) {
             this.ofOneSeries = ofOneSeries;
             age = new SteadyAge(now);
             lastArrival = now;
+            oldest = timestamp;
+            newest = timestamp;
+            peakAge = now - timestamp;
+            lateFrom = timestamp;
+            lateSince = now;
         }
 
         <T> T locked(Supplier<T> action) {
@@ -142,7 +174,7 @@ public final class Backlogs {
             return count > 0
                     && timestamp > newest
                     && isCurrent(interval)
-                    && growth(timestamp, now) >= -interval / (wasOld ? STEADY_DIVISOR : 2);
+                    && growth(timestamp, now) >= -interval / (state.wasOld() ? STEADY_DIVISOR : 2);
         }
 
         /// By how much a sample is older on arrival than the newest was.
@@ -158,7 +190,6 @@ public final class Backlogs {
                 unreported = before.unreported;
                 lateFrom = before.lateFrom;
                 lateSince = before.lateSince;
-                unreportedSince = before.unreportedSince;
             }
         }
 
@@ -177,24 +208,23 @@ public final class Backlogs {
             if (late) {
                 addLate(series, timestamp, now);
             }
-            if (!backlog
+            if (!state.isBacklog()
                     && count > 1
                     && Math.min(peakAge - (now - newest), newest - oldest) > 2 * interval()) {
-                backlog = true;
-                oldestArriving.accumulateAndGet(oldest, Math::min);
+                state = state.afterAgeFell();
+                oldestArriving.add(oldest);
                 onFound.run();
             }
-            if (backlog && unreported != null && isCurrent(interval())) {
-                dueFrom.accumulateAndGet(lateFrom, Math::min);
+            if (state.isBacklog() && unreported != null && isCurrent(interval())) {
+                dueFrom.add(lateFrom);
                 dueBeforeStart(withDowntime(lateFrom));
-                dueSince.accumulateAndGet(lateSince, Math::min);
+                dueSince.add(lateSince);
                 report(series);
             }
             if (lateFrom < started && hasCaughtUp()) {
-                dueBeforeStart(lagStarts.takeInherited(series));
+                lagStarts.takeInherited(series).ifPresent(Backlogs.this::dueBeforeStart);
             }
-            if (now <= disturbed.newest()
-                    && unreportedSince >= disturbed.oldest()
+            if (disturbedAt(now).filter(time -> isUnreportedSince(time.oldest())).isPresent()
                     && hasCaughtUp()) {
                 report(series);
             }
@@ -205,10 +235,12 @@ public final class Backlogs {
             lateSince = Math.min(lateSince, now);
             // Rewinds hide old timestamps, also those that have been reported.
             var range = new Range(isAlwaysOld() ? lateFrom : timestamp, timestamp);
-            unreportedSince = unreported == null ? now : unreportedSince;
-            unreported = unreported == null ? range : unreported.with(range);
-            if (!wasOld && now - timestamp > timing.currentAge().toMillis()) {
-                wasOld = true;
+            unreported =
+                    unreported == null
+                            ? new Unreported(range, now)
+                            : new Unreported(unreported.range().with(range), unreported.since());
+            if (!state.wasOld() && now - timestamp > timing.jitter().toMillis()) {
+                state = state.afterOldSample();
                 lagStarts.fellBehind(series, withDowntime(lateFrom));
             }
         }
@@ -220,7 +252,11 @@ public final class Backlogs {
 
         /// Whether it has old samples that no rewind has been asked to cover.
         boolean isBehind() {
-            return wasOld && unreported != null;
+            return state.wasOld() && unreported != null;
+        }
+
+        boolean isUnreportedSince(long time) {
+            return unreported != null && unreported.since() >= time;
         }
 
         boolean isAlwaysOld() {
@@ -230,7 +266,7 @@ public final class Backlogs {
         /// The samples before a run were punctual, unless they arrived before this process started.
         /// Its sender may have been punctual while the previous process ran.
         long firstUnseenAt(long time) {
-            if (!isAlwaysOld() || time < previousEnded) {
+            if (!isAlwaysOld() || previousEnded.filter(end -> time < end).isPresent()) {
                 return Long.MAX_VALUE;
             }
             long unseen = time - age.get() + 1;
@@ -247,8 +283,9 @@ public final class Backlogs {
 
         void report(Labels series) {
             if (unreported != null) {
-                long from = wasOld ? withDowntime(unreported.oldest()) : unreported.oldest();
-                onDue.accept(series, new Range(from, unreported.newest()));
+                Range late = unreported.range();
+                long from = state.wasOld() ? withDowntime(late.oldest()) : late.oldest();
+                onDue.accept(series, new Range(from, late.newest()));
                 unreported = null;
                 // The ages were those of a backlog, and its rewind must see the samples in time.
                 age = new SteadyAge(lastArrival);
@@ -275,13 +312,13 @@ public final class Backlogs {
 
     /// Notes the last time for which the previous process has followed the samples.
     public void continueFrom(Instant followedThrough) {
-        previousEnded = followedThrough.toEpochMilli();
+        previousEnded = Optional.of(followedThrough.toEpochMilli());
     }
 
     /// A lag that is older than this process may have begun while none followed the samples.
     private long withDowntime(long timestamp) {
-        return timestamp < started && previousEnded != Long.MIN_VALUE
-                ? Math.min(timestamp, previousEnded)
+        return timestamp < started
+                ? Math.min(timestamp, previousEnded.orElse(timestamp))
                 : timestamp;
     }
 
@@ -317,7 +354,8 @@ public final class Backlogs {
             Labels key = series;
             Run current =
                     run == null
-                            ? runs.computeIfAbsent(series, _ -> new Run(now, key.equals(labels)))
+                            ? runs.computeIfAbsent(
+                                    series, _ -> new Run(timestamp, now, key.equals(labels)))
                             : run;
             if (before != null && run == null) {
                 before.update(() ->
@@ -333,12 +371,12 @@ public final class Backlogs {
     /// @param offset the `query_offset` of the reader, for which younger samples are not late
     public boolean isArriving(Labels series, long offset, long now) {
         Run run = runs.get(series);
-        long recent = now - timing.currentAge().toMillis();
+        long recent = now - timing.jitter().toMillis();
         return run != null
                 && run.locked(() ->
                         run.unreported != null
                                 && run.lastArrival - run.newest >= offset
-                                && (run.wasOld || run.lastArrival >= recent));
+                                && (run.state.wasOld() || run.lastArrival >= recent));
     }
 
     /// The names of the metrics that may have series whose timestamps are always old.
@@ -357,15 +395,15 @@ public final class Backlogs {
     /// short to be backlogs themselves, or have ended inside them. If a sender falls behind slowly,
     /// the first late samples of its series arrive far apart, but have similar timestamps.
     public void sweep(long now) {
-        long since = dueSince.getAndSet(Long.MAX_VALUE);
-        if (since == Long.MAX_VALUE) {
-            return;
-        }
-        long from = Math.min(now, dueFrom.getAndSet(Long.MAX_VALUE));
-        long slack = timing.currentAge().toMillis();
+        dueSince.take()
+                .ifPresent(since -> sweep(since, Math.min(now, dueFrom.take().orElse(now)), now));
+    }
+
+    private void sweep(long since, long from, long now) {
+        long slack = timing.senderSpread().toMillis();
         Predicate<Run> withThem =
                 run ->
-                        run.unreportedSince >= since - slack
+                        run.isUnreportedSince(since - slack)
                                 || (run.lateFrom >= from - 4 * slack
                                         && run.lateFrom <= from + slack
                                         && !(run.isAlwaysOld()
@@ -373,12 +411,16 @@ public final class Backlogs {
         report(withThem, withThem);
         // The last samples of a slow sender are hardly late.
         var rest = new Range(now, now + slack);
-        disturbed = now <= disturbed.newest() ? disturbed.with(rest) : rest;
+        disturbed = Optional.of(disturbedAt(now).map(rest::with).orElse(rest));
+    }
+
+    private Optional<Range> disturbedAt(long now) {
+        return disturbed.filter(time -> now <= time.newest());
     }
 
     private void dueBeforeStart(long from) {
         if (from < started) {
-            dueBeforeStart.accumulateAndGet(from, Math::min);
+            dueBeforeStart.add(from);
             onFound.run();
         }
     }
@@ -387,18 +429,15 @@ public final class Backlogs {
     /// tell which series have ended in it. The margin covers those that fell behind a scrape
     /// earlier, and the evaluations that were settling when the previous process ended.
     public Optional<Instant> takeDueBeforeStart() {
-        long from = dueBeforeStart.getAndSet(Long.MAX_VALUE);
-        Duration margin = maxSettle.get().plus(timing.currentAge());
-        return from < started
-                ? Optional.of(Instant.ofEpochMilli(from).minus(margin))
-                : Optional.empty();
+        Duration margin = maxSettle.get().plus(timing.senderSpread());
+        return dueBeforeStart.take().map(from -> Instant.ofEpochMilli(from).minus(margin));
     }
 
     /// Reports the series that are late between two times as soon as they are current again,
     /// however little they were late. Around a fault of a member, that is no jitter.
     public void disturbed(long from, long until) {
-        disturbed = new Range(from, until);
-        Predicate<Run> since = run -> run.unreportedSince >= from;
+        disturbed = Optional.of(new Range(from, until));
+        Predicate<Run> since = run -> run.isUnreportedSince(from);
         report(since, since.and(Run::hasCaughtUp));
     }
 
@@ -409,8 +448,11 @@ public final class Backlogs {
 
     /// The oldest timestamp of the backlogs that are not due yet, or [Instant#MAX].
     public Instant oldestArriving() {
-        long oldest = oldestArriving.get();
-        return oldest == Long.MAX_VALUE ? Instant.MAX : Instant.ofEpochMilli(withDowntime(oldest));
+        return oldestArriving
+                .get()
+                .map(this::withDowntime)
+                .map(Instant::ofEpochMilli)
+                .orElse(Instant.MAX);
     }
 
     /// Forgets the series that have fallen silent, unless a rewind can still reach their old
@@ -419,16 +461,17 @@ public final class Backlogs {
     public void forgetOld(long now) {
         long recent = now - timing.budget().toMillis();
         long horizon = now - timing.reach().toMillis();
-        oldestArriving.set(Long.MAX_VALUE);
+        var _ = oldestArriving.take();
         oldMetrics.values().removeIf(confirmed -> confirmed < horizon);
-        ended.keySet().removeIf(run -> run.lastArrival < now - 4 * timing.currentAge().toMillis());
+        ended.keySet()
+                .removeIf(run -> run.lastArrival < now - 4 * timing.senderSpread().toMillis());
         runs.values()
                 .removeIf(run ->
                         run.locked(() -> {
                             if (run.unreported != null
-                                    && run.unreportedSince > recent
-                                    && run.backlog) {
-                                oldestArriving.accumulateAndGet(run.unreported.oldest(), Math::min);
+                                    && run.unreported.since() > recent
+                                    && run.state.isBacklog()) {
+                                oldestArriving.add(run.unreported.range().oldest());
                             }
                             return run.lastArrival < (run.isBehind() ? horizon : recent);
                         }));

@@ -12,7 +12,6 @@ import tocsin.rules.internal.replicated.MapWrites;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -84,10 +83,9 @@ final class LagStarts {
         }
     }
 
-    /// Returns, once, since when a series had been late when this process started. Otherwise
-    /// [Long#MAX_VALUE].
-    long takeInherited(Labels series) {
-        return Objects.requireNonNullElse(inherited.remove(series.fingerprint()), Long.MAX_VALUE);
+    /// Returns, once, since when a series had been late when this process started.
+    Optional<Long> takeInherited(Labels series) {
+        return Optional.ofNullable(inherited.remove(series.fingerprint()));
     }
 
     private void write(Fingerprint series, Optional<Instant> since) {

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.replicated;
 
+import tocsin.alert.internal.EndTimes;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 
@@ -53,10 +54,9 @@ public record LedgerEntry(
                 .orElse(updatedAt);
     }
 
-    /// The end that it gets if a rewind shows that it never fired. Having next to no length, it
-    /// inhibits none of the incidents that the rewind has found.
+    /// The end that it gets if a rewind shows that it never fired.
     public Instant withdrawnEnd() {
-        return start.plusMillis(1);
+        return EndTimes.withdrawnEnd(start);
     }
 
     /// Whether it is firing for its receivers.

@@ -110,7 +110,7 @@ public final class RivalChanges {
     }
 
     private void forgetOld() {
-        Instant oldest = clock.instant().minus(TIMING.currentAge());
+        Instant oldest = clock.instant().minus(TIMING.repairTime());
         while (!changed.isEmpty() && changed.firstEntry().getValue().at().isBefore(oldest)) {
             changed.pollFirstEntry();
         }

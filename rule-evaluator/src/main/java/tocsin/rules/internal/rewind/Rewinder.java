@@ -175,7 +175,7 @@ public final class Rewinder {
             queue.mark(
                     entry.rule().key(),
                     known.isBefore(unseen)
-                            ? known.minus(timing.currentAge().multipliedBy(2))
+                            ? known.minus(timing.senderSpread().multipliedBy(2))
                             : unseen);
         }
     }

@@ -111,7 +111,7 @@ final class Isolation {
     boolean awaitsPeers(Instant at) {
         update();
         return majorityLostAt.isPresent()
-                || rejoinedAt.isAfter(at.minus(context.timing().rewinding().currentAge()));
+                || rejoinedAt.isAfter(at.minus(context.timing().rewinding().repairTime()));
     }
 
     /// Whether it has just regained the majority, so that its peers' samples are to come.

@@ -199,7 +199,7 @@ final class PushedSamples implements LateSamples {
         arrivals.backlogs()
                 .disturbed(
                         now.minus(context.timing().senderSilence()).toEpochMilli(),
-                        now.plus(timing.currentAge()).toEpochMilli());
+                        now.plus(timing.repairTime()).toEpochMilli());
     }
 
     /// Call it periodically.

@@ -2,6 +2,7 @@ package tocsin.rules.internal.state;
 
 import static tocsin.duration.internal.Instants.later;
 
+import tocsin.alert.internal.EndTimes;
 import tocsin.rules.AlertState;
 import tocsin.rules.internal.replicated.AlertTimeline.Span;
 import tocsin.rules.internal.replicated.LedgerEntry;
@@ -113,7 +114,9 @@ final class Sender {
         this.input = input;
         this.situation = situation;
         this.nextUpdate =
-                situation.at().plus(situation.occasion() == Occasion.REWIND ? STEP : Duration.ZERO);
+                situation.occasion() == Occasion.REWIND
+                        ? EndTimes.lateUpdate(situation.at())
+                        : situation.at();
         // Much later times come from a wrong clock.
         Instant latest = situation.at().plusSeconds(1);
         for (LedgerEntry entry : ledger) {
@@ -265,8 +268,7 @@ final class Sender {
         Optional<Held> before =
                 entry.status() instanceof Held held ? Optional.of(held) : Optional.empty();
         if (before.isEmpty() && situation.missed() && isLate(situation.now(), situation.at())) {
-            // As after a rewind, a later date shows the pipeline that the end was found late.
-            nextUpdate = later(nextUpdate, situation.at().plus(STEP));
+            nextUpdate = later(nextUpdate, EndTimes.lateUpdate(situation.at()));
         }
         Instant start = own.isEmpty() ? entry.start() : own.getFirst().start();
         Instant end = own.isEmpty() ? endWithoutIncident(entry, before) : own.getLast().end();
@@ -346,7 +348,7 @@ final class Sender {
 
     /// The seconds of a failover do not count.
     private static boolean isLate(Instant sent, Instant due) {
-        return sent.isAfter(due.plus(RuleTiming.DEFAULT.rewinding().currentAge()));
+        return sent.isAfter(due.plus(RuleTiming.DEFAULT.rewinding().failoverTime()));
     }
 
     private void sendMissed(Kind kind) {

@@ -105,7 +105,8 @@ public record RuleTiming(
     /// @param maxWait how long a rewind waits while late samples keep coming. Raising it delays
     ///   pages; lowering it costs CPU while several senders catch up
     /// @param currentAge a series is current when its samples are at most two of its intervals old,
-    ///   and at most this. Raising it rewinds for exporters whose timestamps are always old
+    ///   and at most this. Raising it rewinds for exporters whose timestamps are always old. The
+    ///   methods below have the same value
     /// @param rejoinWait how long a member that is reached again expects its peers and their
     ///   samples to take. Raising it delays its evaluations; lowering it judges alerts on old
     ///   samples
@@ -119,5 +120,26 @@ public record RuleTiming(
             Duration currentAge,
             Duration rejoinWait,
             Duration budget,
-            Duration reach) {}
+            Duration reach) {
+        /// By how much the age of a series varies without a fault. An older sample shows a lag.
+        public Duration jitter() {
+            return currentAge;
+        }
+
+        /// How far apart the series of one sender fall behind, or catch up.
+        public Duration senderSpread() {
+            return currentAge;
+        }
+
+        /// How long the samples of peers can take to follow a change of members, or a rival's
+        /// state.
+        public Duration repairTime() {
+            return currentAge;
+        }
+
+        /// A page that is delayed by more than this counts as found late.
+        public Duration failoverTime() {
+            return currentAge;
+        }
+    }
 }

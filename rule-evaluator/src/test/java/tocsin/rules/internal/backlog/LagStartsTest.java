@@ -10,6 +10,7 @@ import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 class LagStartsTest {
@@ -32,7 +33,7 @@ class LagStartsTest {
         first.fellBehind(SERIES, since);
         startAMinuteLater("b").fellBehind(SERIES, since + 60_000);
 
-        assertThat(startAMinuteLater("c").takeInherited(SERIES)).isEqualTo(since);
+        assertThat(startAMinuteLater("c").takeInherited(SERIES)).contains(since);
     }
 
     @Test
@@ -42,8 +43,8 @@ class LagStartsTest {
 
         first.caughtUp(SERIES);
 
-        assertThat(startAMinuteLater("c").takeInherited(SERIES)).isEqualTo(Long.MAX_VALUE);
-        assertThat(second.takeInherited(SERIES)).isEqualTo(since);
+        assertThat(startAMinuteLater("c").takeInherited(SERIES)).isEmpty();
+        assertThat(second.takeInherited(SERIES)).contains(since);
     }
 
     /// A known limit follows: if all series of the sample end, nothing dates the backlog.
@@ -59,8 +60,12 @@ class LagStartsTest {
 
         LagStarts second = startAMinuteLater("b");
 
-        assertThat(many.stream().filter(each -> second.takeInherited(each) == since).count())
+        assertThat(
+                        many.stream()
+                                .filter(each ->
+                                        second.takeInherited(each).equals(Optional.of(since)))
+                                .count())
                 .isBetween(16L, 400L);
-        assertThat(second.takeInherited(SERIES)).isEqualTo(since);
+        assertThat(second.takeInherited(SERIES)).contains(since);
     }
 }

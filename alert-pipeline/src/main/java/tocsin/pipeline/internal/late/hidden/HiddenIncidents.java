@@ -1,6 +1,7 @@
 package tocsin.pipeline.internal.late.hidden;
 
 import tocsin.alert.Alert;
+import tocsin.alert.internal.EndTimes;
 import tocsin.alerts.AlertStore;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
@@ -88,7 +89,7 @@ public final class HiddenIncidents {
         }
         firedSoFar(ended)
                 .filter(_ -> parts.holds().isSource(ended.labels()))
-                .filter(_ -> isLate(ended))
+                .filter(_ -> EndTimes.isLate(ended))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .map(source ->
                         new Lifetime(
@@ -97,12 +98,6 @@ public final class HiddenIncidents {
                                 source.end()))
                 .ifPresent(excess ->
                         parts.holds().withoutGaps(excess).forEach(parts.rechecks()::doubt));
-    }
-
-    /// Whether an end comes from a hold, a rewind or an evaluation that had been missed. The rules
-    /// date any other message at the end itself, however long the evaluation took.
-    private static boolean isLate(Alert ended) {
-        return ended.endsAt().isBefore(ended.updatedAt());
     }
 
     /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on
@@ -127,11 +122,11 @@ public final class HiddenIncidents {
     /// Call it before the alert store gets a resolution.
     public void resolved(Alert ended, boolean fromRule) {
         Optional<Alert> open = storedOpen(ended);
-        if (open.isPresent() && !isLate(ended)) {
+        if (open.isPresent() && !EndTimes.isLate(ended)) {
             parts.rechecks().postpone(ended.fingerprint());
         }
         // A hold keeps an alert from returning to the log after it was muted.
-        if (isLate(ended)
+        if (EndTimes.isLate(ended)
                 && open.isPresent()
                 && routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())) {
             parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
@@ -140,7 +135,7 @@ public final class HiddenIncidents {
             return;
         }
         // A late end may rest on part of a backlog, and a rewind may join the next incident to it.
-        if ((fromRule && isLate(ended)) || parts.holds().isSource(ended.labels())) {
+        if ((fromRule && EndTimes.isLate(ended)) || parts.holds().isSource(ended.labels())) {
             parts.unnotified().keep(ended, routesThatLack(ended));
         } else {
             parts.unnotified().add(ended, routesThatLack(ended));

@@ -1,6 +1,7 @@
 package tocsin.pipeline.internal.late.hold;
 
 import tocsin.alert.Alert;
+import tocsin.alert.internal.EndTimes;
 
 import java.time.Instant;
 
@@ -16,7 +17,7 @@ public record Period(Instant start, Instant end) {
 
     /// Whether it is what a rewind leaves of a page that never fired.
     public boolean isWithdrawn() {
-        return !start.plusMillis(1).isBefore(end);
+        return EndTimes.isWithdrawn(start, end);
     }
 
     public boolean contains(Period other) {
