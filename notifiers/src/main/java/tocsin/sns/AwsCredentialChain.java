@@ -47,6 +47,7 @@ import java.util.Set;
 /// they are link-local, and only the AWS environment chooses their address.
 final class AwsCredentialChain {
     private static final String SESSION_NAME = "tocsin";
+    private static final String DEFAULT_PROFILE = "default";
 
     private final SigV4Settings settings;
     private final AwsEnvironment environment;
@@ -68,7 +69,7 @@ final class AwsCredentialChain {
         this.profileName =
                 nonEmpty(settings.profile())
                         .or(() -> environment.variable("AWS_PROFILE"))
-                        .orElse("default");
+                        .orElse(DEFAULT_PROFILE);
         this.region =
                 nonEmpty(settings.region())
                         .or(() -> environment.variable("AWS_REGION"))
@@ -128,6 +129,15 @@ final class AwsCredentialChain {
             }
         }
         Optional<Profile> profile = profiles.profile(profileName);
+        // The machine's role may have other rights than the profile that was meant.
+        if (profile.isEmpty() && !profileName.equals(DEFAULT_PROFILE)) {
+            throw new UnsendableException(
+                    "AWS profile %s not found in %s or %s"
+                            .formatted(
+                                    profileName,
+                                    environment.credentialsFile(),
+                                    environment.configFile()));
+        }
         return profile.isPresent() ? fromProfile(profile.get(), new HashSet<>()) : fromPlatform();
     }
 

@@ -223,4 +223,15 @@ final class AwsCredentialsTest {
         assertThat(signed.headers().get("Authorization"))
                 .endsWith("23838465a9a8baa8975c0d2960e0feae9b390e4d6d2082b90690ca30161f3db5");
     }
+
+    @Test
+    void aMissingProfileDoesNotFallBackToTheMachine() throws Exception {
+        environment.remove("AWS_EC2_METADATA_DISABLED");
+        assertThat(send(notifier("profile: typo", Destinations.DEFAULT)).toString())
+                .contains("AWS profile typo not found");
+        environment.put("AWS_PROFILE", "other");
+        assertThat(send(notifier("", Destinations.DEFAULT)).toString())
+                .contains("AWS profile other not found");
+        assertThat(aws.requests()).isEmpty();
+    }
 }
