@@ -3,6 +3,7 @@ package tocsin.config;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
 import tocsin.metering.internal.RequestMemory;
@@ -109,7 +110,11 @@ public final class RuleFiles {
     private static List<RuleGroupSpec> parse(
             Path file, String text, ExpressionSyntax syntax, Problems problems) {
         try (var _ = RequestMemory.temporary()) {
-            return RuleFile.read(file.toString(), text, syntax, problems);
+            return RuleFile.read(
+                    file.toString(),
+                    RuleVariables.expand(file.toString(), text, problems),
+                    syntax,
+                    problems);
         } catch (RejectedExecutionException e) {
             problems.add(new Problem(file.toString(), 0, "", "is too large: " + e.getMessage()));
             return List.of();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -43,5 +44,14 @@ class RuleFilesTest {
         assertThat(find(first).isEmpty()).isTrue();
         assertThat(find(second).isEmpty()).isTrue();
         assertThat(find(first, second).report()).contains("b*", "more than 10000 files");
+    }
+
+    @Test
+    void theServersFilesGetItsVariables(@TempDir Path own) throws Exception {
+        Path file = Files.writeString(own.resolve("r.yml"), "groups: [{name: '%{PATH}'}]");
+
+        assertThat(RuleFiles.read(List.of(file.toString()), _ -> {}, new Problems()))
+                .extracting(RuleGroupSpec::name)
+                .containsExactly(System.getenv("PATH"));
     }
 }

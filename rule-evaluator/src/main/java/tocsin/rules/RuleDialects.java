@@ -1,5 +1,6 @@
 package tocsin.rules;
 
+import tocsin.duration.internal.FractionalDuration;
 import tocsin.labels.Quoting;
 import tocsin.tenant.internal.TenantHeader;
 import tocsin.yaml.Fields;
@@ -47,11 +48,19 @@ final class RuleDialects {
 
     private RuleDialects() {}
 
+    /// A duration, which vmalert allows to have a fraction.
+    static Optional<Duration> duration(Fields fields, String key) {
+        return fields.node(key).orElse(null) instanceof YamlNode.Scalar value
+                        && value.text().contains(".")
+                ? fields.parsed(key, FractionalDuration::parse)
+                : fields.duration(key);
+    }
+
     /// `query_offset`, which Mimir also calls `evaluation_delay` and vmalert `eval_delay`.
     static Optional<Duration> queryOffset(Fields group) {
         List<Duration> offsets =
                 Stream.of("query_offset", "evaluation_delay", "eval_delay")
-                        .flatMap(key -> group.duration(key).stream())
+                        .flatMap(key -> duration(group, key).stream())
                         .distinct()
                         .toList();
         if (offsets.size() > 1) {
@@ -77,7 +86,7 @@ final class RuleDialects {
         return new RuleGroupSpec.Extensions(
                 group.node("type").orElse(null) instanceof YamlNode.Scalar type
                         && type.text().equalsIgnoreCase("vlogs"),
-                group.duration("eval_offset")
+                group.parsed("eval_offset", FractionalDuration::parseSigned)
                         .or(() -> Optional.of(Duration.ZERO).filter(_ -> aligned)),
                 parameters(group),
                 headers(group),

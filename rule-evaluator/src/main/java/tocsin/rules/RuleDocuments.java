@@ -15,24 +15,31 @@ import java.util.regex.Pattern;
 final class RuleDocuments {
     private static final Set<String> RULE_KINDS = Set.of("PrometheusRule", "VMRule");
 
+    private static final Pattern DOCUMENT_START = Pattern.compile("(?m)^---");
+    private static final Pattern GROUPS_KEY = Pattern.compile("(?m)^[ {\"']*+groups[\"' ]*+:");
     private static final Pattern OPTIONAL_DURATION =
             Pattern.compile(".*groups\\[\\d+]\\.(interval|rules\\[\\d+]\\.for)");
 
     /// A mapping with the key `groups`.
     ///
-    /// @param owner the resource or namespace that it belongs to; empty in a plain rule file
+    /// @param owner the resource, namespace or later document that it belongs to
     record Section(String owner, Fields fields) {}
 
     private RuleDocuments() {}
 
     static List<Section> read(String file, String text, Problems problems) {
         var sections = new ArrayList<Section>();
+        boolean laterGroups = hasLaterGroups(text);
         // Helm's output can start with a document that holds only a comment.
         List<YamlNode> documents =
                 YamlReader.read(
                         file,
                         text,
-                        first -> first.isNull() || has(first, "kind") || has(first, "namespace"),
+                        first ->
+                                laterGroups
+                                        || first.isNull()
+                                        || has(first, "kind")
+                                        || has(first, "namespace"),
                         problems);
         documents.forEach(document -> collect(document, problems, sections));
         if (sections.isEmpty()) {
@@ -43,6 +50,12 @@ final class RuleDocuments {
                             problems.add(document, "the manifest contains no PrometheusRule"));
         }
         return sections;
+    }
+
+    /// Prometheus ignores whatever follows the first document, and vmalert runs it. Looking at the
+    /// text makes a syntax error in a later list of groups an error too.
+    private static boolean hasLaterGroups(String text) {
+        return DOCUMENT_START.splitAsStream(text).filter(GROUPS_KEY.asPredicate()).count() > 1;
     }
 
     private static boolean has(YamlNode node, String key) {
@@ -56,7 +69,8 @@ final class RuleDocuments {
         Fields fields = Fields.of(document, problems);
         String kind = fields.text("kind", "");
         if (kind.isEmpty() || has(document, "groups")) {
-            into.add(new Section(fields.text("namespace", ""), fields));
+            String unnamed = into.isEmpty() ? "" : "document-" + (into.size() + 1);
+            into.add(new Section(fields.text("namespace", unnamed), fields));
         } else if (RULE_KINDS.contains(kind)) {
             String owner = fields.fields("metadata").map(RuleDocuments::resourceName).orElse("");
             Fields.of(document.mapScalars(RuleDocuments::emptyDurationAsNull), problems)

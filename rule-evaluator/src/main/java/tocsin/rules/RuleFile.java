@@ -107,7 +107,8 @@ public final class RuleFile {
     }
 
     private RuleGroupSpec group(Fields fields, String name) {
-        Optional<Duration> interval = fields.duration("interval").filter(Duration::isPositive);
+        Optional<Duration> interval =
+                RuleDialects.duration(fields, "interval").filter(Duration::isPositive);
         Optional<Duration> offset = RuleDialects.queryOffset(fields);
         long limit = fields.integer("limit").orElse(0L);
         SequencedMap<String, String> labels = labels(fields);
@@ -225,7 +226,7 @@ public final class RuleFile {
             SequencedMap<String, String> labels) {
         // Prometheus accepts empty values, which have no effect.
         for (String key : List.of("for", "keep_firing_for")) {
-            if (fields.duration(key).filter(Duration::isPositive).isPresent()) {
+            if (RuleDialects.duration(fields, key).filter(Duration::isPositive).isPresent()) {
                 noneOf(key, fields, place);
             }
         }
@@ -267,8 +268,8 @@ public final class RuleFile {
         return new RuleSpec.Alerting(
                 name,
                 expression,
-                fields.duration("for").orElse(Duration.ZERO),
-                fields.duration("keep_firing_for").orElse(Duration.ZERO),
+                RuleDialects.duration(fields, "for").orElse(Duration.ZERO),
+                RuleDialects.duration(fields, "keep_firing_for").orElse(Duration.ZERO),
                 labels,
                 annotations(fields),
                 fields.node().line());

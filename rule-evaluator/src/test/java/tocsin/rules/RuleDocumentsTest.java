@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tocsin.yaml.Problems;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 class RuleDocumentsTest {
@@ -43,8 +44,38 @@ class RuleDocumentsTest {
     }
 
     @Test
-    void aPlainFileLoadsItsFirstDocumentAndWarns() {
-        assertThat(read(GROUPS + "\n---\n" + GROUPS))
+    void everyDocumentOfAPlainFileLoadsOrFails() {
+        assertThat(read(GROUPS + "\n---\n" + GROUPS + "\n---\n"))
+                .extracting(RuleGroupSpec::name)
+                .containsExactly("g", "document-2/g");
+        assertThat(problems.report()).isEmpty();
+
+        read(GROUPS + "\n---\ngroups: [");
+        assertThat(problems.report()).contains("r.yml:3");
+    }
+
+    @Test
+    void theDurationsOfVmalertLoad() {
+        RuleGroupSpec group =
+                read("groups: [{name: g, interval: 1.5m, eval_offset: -10s, rules: [{alert: A,"
+                                + " expr: up, for: 1h0.25m}]}]")
+                        .getFirst();
+        assertThat(problems.report()).isEmpty();
+        assertThat(group.slotAtOrAfter(Instant.EPOCH, group.interval().orElseThrow()))
+                .isEqualTo(Instant.ofEpochSecond(80));
+        assertThat(((RuleSpec.Alerting) group.rules().getFirst()).holdFor()).hasSeconds(3615);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.5", "-1.5m", "1.5.5m", "1.5x", "292.9y"})
+    void anInvalidFractionIsQuoted(String duration) {
+        read("groups: [{name: g, interval: " + duration + "}]");
+        assertThat(problems.report()).contains('"' + duration + '"');
+    }
+
+    @Test
+    void aLaterDocumentWithoutGroupsIsIgnoredWithAWarning() {
+        assertThat(read(GROUPS + "\n---\nnotes: none"))
                 .flatExtracting(RuleGroupSpec::rules)
                 .hasSize(1);
         assertThat(problems.report()).isEmpty();

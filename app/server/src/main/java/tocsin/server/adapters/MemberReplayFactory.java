@@ -2,6 +2,7 @@ package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
 import tocsin.config.Storages;
+import tocsin.config.internal.RuleVariables;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
@@ -163,7 +164,7 @@ public record MemberReplayFactory(
                         now.stream()
                                 .filter(each -> !each.file().equals(file))
                                 .forEach(groups::add));
-        groups.addAll(
+        List<RuleGroupSpec> submitted =
                 RuleFile.read(
                                 rules.file().orElse("rules"),
                                 rules.text(),
@@ -174,10 +175,15 @@ public record MemberReplayFactory(
                                 problems)
                         .stream()
                         .map(group -> scope.map(group::confinedTo).orElse(group))
-                        .toList());
+                        .toList();
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report().strip());
         }
+        RuleVariables.unexpanded(submitted)
+                .ifPresent(reason -> {
+                    throw new IllegalArgumentException(reason);
+                });
+        groups.addAll(submitted);
         return groups;
     }
 

@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.RuleFiles.FileRead;
+import tocsin.config.internal.RuleVariables;
 import tocsin.files.internal.LastValidFiles;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
@@ -83,7 +84,12 @@ final class Quarantine {
         if (text.isPresent()) {
             var problems = new Problems();
             try (var _ = RequestMemory.uncharged()) {
-                groups = RuleFile.read(name, text.get(), syntax, problems);
+                groups =
+                        RuleFile.read(
+                                name,
+                                RuleVariables.expand(name, text.get(), problems),
+                                syntax,
+                                problems);
             }
             found = problems.isEmpty();
         }

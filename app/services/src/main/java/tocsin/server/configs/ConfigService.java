@@ -1,5 +1,6 @@
 package tocsin.server.configs;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
@@ -170,6 +171,10 @@ public final class ConfigService {
         if (!compiled.isValid()) {
             throw ConfigException.invalid(compiled.errors());
         }
+        RuleVariables.unexpanded(compiled.groups())
+                .ifPresent(reason -> {
+                    throw ConfigException.invalid(reason);
+                });
         // A gateway with one credential for all tenants must not let each read the others.
         for (RuleGroupSpec group : compiled.groups()) {
             if (group.sourceTenants().isPresent() && !teams.allowsSourceTenants(group.scope())) {

@@ -1,5 +1,7 @@
 package tocsin.server.configs;
 
+import tocsin.duration.DurationText;
+import tocsin.duration.internal.FractionalDuration;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -27,8 +29,10 @@ public final class GroupYaml {
     public static Map<String, Object> tree(YamlNode node) {
         Fields group = Fields.of(node, new Problems());
         var tree = new LinkedHashMap<String, Object>();
-        copy(group, tree, "name", "interval", "query_offset", "evaluation_delay");
-        group.text("eval_delay").ifPresent(delay -> tree.putIfAbsent("query_offset", delay));
+        copy(group, tree, "name");
+        copyDurations(group, tree, "interval", "query_offset", "evaluation_delay");
+        group.text("eval_delay")
+                .ifPresent(delay -> tree.putIfAbsent("query_offset", withoutFraction(delay)));
         group.integer("limit").ifPresent(limit -> tree.put("limit", limit));
         copyMap(group, tree, "labels");
         tree.put(
@@ -43,7 +47,8 @@ public final class GroupYaml {
     private static Map<String, Object> rule(YamlNode node) {
         Fields rule = Fields.of(node, new Problems());
         var tree = new LinkedHashMap<String, Object>();
-        copy(rule, tree, "record", "alert", "expr", "for", "keep_firing_for");
+        copy(rule, tree, "record", "alert", "expr");
+        copyDurations(rule, tree, "for", "keep_firing_for");
         copyMap(rule, tree, "labels");
         copyMap(rule, tree, "annotations");
         return tree;
@@ -52,6 +57,25 @@ public final class GroupYaml {
     private static void copy(Fields from, Map<String, Object> to, String... keys) {
         for (String key : keys) {
             from.text(key).filter(text -> !text.isEmpty()).ifPresent(text -> to.put(key, text));
+        }
+    }
+
+    private static void copyDurations(Fields from, Map<String, Object> to, String... keys) {
+        for (String key : keys) {
+            from.text(key)
+                    .filter(text -> !text.isEmpty())
+                    .ifPresent(text -> to.put(key, withoutFraction(text)));
+        }
+    }
+
+    /// Mimir's clients cannot read vmalert's `1.5m`. The editor also shows invalid drafts.
+    private static String withoutFraction(String duration) {
+        try {
+            return duration.contains(".")
+                    ? DurationText.format(FractionalDuration.parse(duration))
+                    : duration;
+        } catch (IllegalArgumentException _) {
+            return duration;
         }
     }
 

@@ -26,7 +26,8 @@ public record Slots(long offsetNanos, Duration interval) {
 
     /// The times of a group whose `phase`, if present, replaces the hash.
     public static Slots of(String file, String group, Optional<Duration> phase, Duration interval) {
-        return phase.map(offset -> new Slots(offset.toNanos() % interval.toNanos(), interval))
+        return phase.map(offset ->
+                        new Slots(Math.floorMod(offset.toNanos(), interval.toNanos()), interval))
                 .orElseGet(() -> of(file, group, interval));
     }
 

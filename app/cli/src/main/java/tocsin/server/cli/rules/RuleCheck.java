@@ -1,5 +1,6 @@
 package tocsin.server.cli.rules;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -78,7 +79,13 @@ public record RuleCheck(
     Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
         var problems = new Problems();
         var syntax = RuleSyntax.forAnyStorage(Features.parser(features), language);
-        List<RuleGroupSpec> groups = RuleFile.read(name, text, syntax, unknown, problems);
+        List<RuleGroupSpec> groups =
+                RuleFile.read(
+                        name,
+                        RuleVariables.expand(name, text, problems),
+                        syntax,
+                        unknown,
+                        problems);
         problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
             failed(problems.all().stream().map(Problems.Problem::toString).toList());

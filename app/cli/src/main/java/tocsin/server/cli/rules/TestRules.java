@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.labels.Patterns;
 import tocsin.promql.eval.EngineOptions;
@@ -173,7 +174,8 @@ public final class TestRules implements Callable<Integer> {
                 groups.addAll(
                         RuleFile.read(
                                 file.toString(),
-                                ConfigFiles.text(file),
+                                RuleVariables.expand(
+                                        file.toString(), ConfigFiles.text(file), problems),
                                 RuleSyntax.of(Features.parser(globals.features)),
                                 ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                                 problems));

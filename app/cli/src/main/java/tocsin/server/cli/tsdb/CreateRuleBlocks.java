@@ -5,6 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.duration.DurationText;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.parse.Parser;
@@ -126,7 +127,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         var problems = new Problems();
         var rules = new ArrayList<BackfillRule>();
         for (Path file : files) {
-            String text = ConfigFiles.text(file);
+            String text = RuleVariables.expand(file.toString(), ConfigFiles.text(file), problems);
             var syntax = RuleSyntax.of(Features.parser(globals.features));
             for (var group : RuleFile.read(file.toString(), text, syntax, problems)) {
                 Duration every = group.interval().orElse(standard);
