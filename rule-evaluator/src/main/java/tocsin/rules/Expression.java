@@ -14,6 +14,11 @@ public interface Expression {
     /// The formatted expression.
     String canonical();
 
+    /// The language of its storage.
+    default QueryLanguage language() {
+        return QueryLanguage.PROMQL;
+    }
+
     /// Returns an instant vector, or a scalar as one sample without labels. Blocks.
     ///
     /// @throws EvaluationException if the query fails; a failure is never an empty vector

@@ -39,6 +39,7 @@ final class RuleFunctions {
         addSamples(all);
         addTexts(all);
         addNumbers(all);
+        all.putAll(VmalertTemplates.functions());
         String path = URI.create(externalUrl).getPath();
         all.put("pathPrefix", GoFunction.of(_ -> Value.of(path == null ? "" : path)));
         all.put("externalURL", GoFunction.of(_ -> Value.of(externalUrl)));

@@ -105,7 +105,9 @@ public final class RuleTemplates implements TemplateExpander {
                                 text,
                                 new Data(
                                         data.rule(),
-                                        data.labels().with(label, teams.getFirst()),
+                                        data.labels().has(label) && group.sourceTenants().isEmpty()
+                                                ? data.labels()
+                                                : data.labels().with(label, teams.getFirst()),
                                         data.value(),
                                         data.histogram(),
                                         data.atMillis()))
@@ -135,7 +137,7 @@ public final class RuleTemplates implements TemplateExpander {
             @Override
             public void checkTemplate(String alert, String text) {
                 try {
-                    TemplateSet.of(functions).with("__alert_" + alert, PREAMBLE + text);
+                    TemplateSet.of(functions).with("__alert_" + alert, withPreamble(text));
                 } catch (TemplateException e) {
                     throw new IllegalArgumentException(e.getMessage(), e);
                 }
@@ -147,7 +149,7 @@ public final class RuleTemplates implements TemplateExpander {
         var others = new HashMap<>(RuleFunctions.all(""));
         others.remove("logs");
         try {
-            TemplateSet.of(Functions.BUILT_IN.with(others)).with("", PREAMBLE + template);
+            TemplateSet.of(Functions.BUILT_IN.with(others)).with("", withPreamble(template));
             return true;
         } catch (TemplateException _) {
             return false;
@@ -163,8 +165,8 @@ public final class RuleTemplates implements TemplateExpander {
         }
         String name = "__alert_" + data.rule();
         try {
-            TemplateSet set = parsed(new Parsed(name, PREAMBLE + text));
-            return set.execute(name, value(data), bound(data.atMillis()), Limits.DEFAULT);
+            TemplateSet set = parsed(new Parsed(name, text));
+            return set.execute(name, value(text, data), bound(data.atMillis()), Limits.DEFAULT);
         } catch (TemplateException e) {
             return "<error expanding template: error executing template "
                     + name
@@ -177,7 +179,7 @@ public final class RuleTemplates implements TemplateExpander {
     private TemplateSet parsed(Parsed template) throws TemplateException {
         TemplateSet known = kept.get(template);
         if (known == null) {
-            known = TemplateSet.of(functions).with(template.name(), template.text());
+            known = TemplateSet.of(functions).with(template.name(), withPreamble(template.text()));
             if (kept.size() < MAX_CACHED) {
                 kept.put(template, known);
             }
@@ -185,13 +187,23 @@ public final class RuleTemplates implements TemplateExpander {
         return known;
     }
 
-    private Value value(Data data) {
-        return Value.Struct.of(
-                DATA,
-                map(data.labels()),
-                map(externalLabels.get()),
-                Value.of(externalUrl),
-                number(data.value(), data.histogram()));
+    /// Other templates keep Prometheus's preamble and data, which show in error messages.
+    private static String withPreamble(String text) {
+        return PREAMBLE
+                + (VmalertTemplates.usesVariables(text) ? VmalertTemplates.PREAMBLE : "")
+                + text;
+    }
+
+    private Value value(String text, Data data) {
+        Value[] fields = {
+            map(data.labels()),
+            map(externalLabels.get()),
+            Value.of(externalUrl),
+            number(data.value(), data.histogram())
+        };
+        return VmalertTemplates.usesVariables(text)
+                ? VmalertTemplates.data(fields)
+                : Value.Struct.of(DATA, fields);
     }
 
     private static Value map(Labels labels) {

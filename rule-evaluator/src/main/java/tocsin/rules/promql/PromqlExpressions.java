@@ -9,6 +9,7 @@ import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.promql.eval.Sharing;
+import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -55,10 +56,13 @@ public final class PromqlExpressions implements Expressions {
         return group.scope()
                 .<Expressions>map(scope ->
                         new ScopedExpressions(
-                                this,
-                                scope,
-                                confinedTo(group),
-                                SourceGroups.engineOf(group, engine)))
+                                        this,
+                                        scope,
+                                        confinedTo(group),
+                                        SourceGroups.engineOf(group, engine))
+                                .onTenant(
+                                        engine.source() instanceof PartitionedSource parts
+                                                && !parts.hasScopeLabel()))
                 .orElse(this);
     }
 

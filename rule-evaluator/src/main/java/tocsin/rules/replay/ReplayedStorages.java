@@ -13,6 +13,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.internal.group.UnlabelledSink;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.memory.Overlay;
@@ -112,7 +113,9 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
         Expressions all = of(group).expressions();
-        return isTenant(group) ? all : all.expressionsOf(group);
+        return isTenant(group)
+                ? new ScopedExpressions(all, group.scope().orElseThrow(), all).onTenant(true)
+                : all.expressionsOf(group);
     }
 
     @Override

@@ -12,6 +12,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.ScopedExpressions;
@@ -175,6 +176,11 @@ public final class WindowedExpressions implements Expressions {
         @Override
         public String canonical() {
             return plain.canonical();
+        }
+
+        @Override
+        public QueryLanguage language() {
+            return plain.language();
         }
 
         @Override

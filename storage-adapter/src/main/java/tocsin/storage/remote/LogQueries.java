@@ -8,6 +8,7 @@ import tocsin.labels.Scope;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.LogFields;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 import tocsin.storage.remote.internal.LogsQl;
 import tocsin.storage.remote.internal.QueryResponse;
@@ -34,8 +35,11 @@ final class LogQueries {
         return language == QueryLanguage.LOGSQL ? "select/logsql/stats_query" : "loki/api/v1/query";
     }
 
+    /// It must select logs, because Loki answers any other query without its ingesters.
     static String probe(QueryLanguage language) {
-        return language == QueryLanguage.LOGSQL ? "_time:1ms | stats count()" : "vector(1)";
+        return language == QueryLanguage.LOGSQL
+                ? "_time:1ms | stats count()"
+                : "count_over_time({tocsin_storage_probe=\"1\"}[1m])";
     }
 
     /// @param team the scope that the server must add to the query
@@ -175,7 +179,7 @@ final class LogQueries {
                 labels.set(
                         name.equals(Labels.METRIC_NAME)
                                 ? "stats_result"
-                                : name.replaceAll("\\W", "_"),
+                                : LogFields.labelName(name),
                         value));
         return labels.build();
     }

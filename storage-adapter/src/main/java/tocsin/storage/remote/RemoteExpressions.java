@@ -176,7 +176,9 @@ public final class RemoteExpressions implements Expressions {
     public Expressions expressionsOf(RuleGroupSpec group) {
         RemoteExpressions own = with(dialect.of(group));
         return group.scope()
-                .<Expressions>map(scope -> new ScopedExpressions(own, scope, own.confinedTo(scope)))
+                .<Expressions>map(scope ->
+                        new ScopedExpressions(own, scope, own.confinedTo(scope))
+                                .onTenant(multiTenant))
                 .orElse(own);
     }
 
@@ -207,13 +209,16 @@ public final class RemoteExpressions implements Expressions {
 
     @Override
     public Expression probe() {
-        return dialect.language().readsLogs()
-                ? compile(LogQueries.probe(dialect.language()))
-                : Expressions.super.probe();
+        return dialect.language().readsLogs() ? new LogsProbe() : Expressions.super.probe();
     }
 
     /// A server does not say whether a query found samples, so asking again would show nothing.
-    private abstract static class OnServer implements Expression {
+    private abstract class OnServer implements Expression {
+        @Override
+        public QueryLanguage language() {
+            return dialect.language();
+        }
+
         @Override
         public boolean hasData(long atMillis) {
             return true;
@@ -238,7 +243,7 @@ public final class RemoteExpressions implements Expressions {
         }
     }
 
-    private final class OnLogs extends OnServer implements LogExpression {
+    private class OnLogs extends OnServer implements LogExpression {
         private final QueryLanguage language = dialect.language();
         private final String text;
 
@@ -270,9 +275,25 @@ public final class RemoteExpressions implements Expressions {
             String form = LogQueries.form(language, text, at, dialect.interval(), selected);
             return request(
                     server -> post(server, LogQueries.path(language), form),
-                    (server, response) ->
-                            LogQueries.read(
-                                    language, server, response, settings.partial(), atMillis));
+                    (server, response) -> read(server, response, atMillis));
+        }
+
+        List<Sample> read(String server, Transport.Answer response, long atMillis)
+                throws IOException, EvaluationException {
+            return LogQueries.read(language, server, response, settings.partial(), atMillis);
+        }
+    }
+
+    private final class LogsProbe extends OnLogs {
+        LogsProbe() {
+            super(LogQueries.probe(dialect.language()));
+        }
+
+        /// A tenant's limits may forbid the selector, which is no outage.
+        @Override
+        List<Sample> read(String server, Transport.Answer response, long atMillis)
+                throws IOException, EvaluationException {
+            return response.status() == 400 ? List.of() : super.read(server, response, atMillis);
         }
     }
 

@@ -14,6 +14,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.EvaluationException;
+import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
@@ -94,7 +95,14 @@ class DialectsTest {
                 "\"a\\\" _time:5m\" | count()",
                 "# _time:5m\nerror",
                 "start_time:5 | count()",
-                "* | filter _time:5m",
+                "_time:day_range[08:00, 18:00) error | count()",
+                "_time:week_range(Mon, Fri] error",
+                "* | unpack_json | filter _time:5m",
+                "* | stats count() if (_time:5m)",
+                "error OR _time:5m",
+                "!_time:5m",
+                "id:in(_time:5m | fields id)",
+                "(",
                 "`\\` | `_time:`"
             })
     void logsQlWithoutATimeFilterReadsOneInterval(String query) throws Exception {
@@ -110,6 +118,11 @@ class DialectsTest {
     @ValueSource(
             strings = {
                 "_time:5m | count()",
+                "* | filter _time:5m",
+                "error | app:shop | _time:5m | count()",
+                "_time:day_range[08:00, 18:00) _time:5m",
+                "{a=\"1\" or a=\"2\"} \"_time\" : 5m (b or c)",
+                "(_time:5m a) or (_time:1h b)",
                 "~\"a|b\" (_time:5m)",
                 "# it's late\n_time:1h",
                 "id:in(* | fields id) _time:5m"
@@ -205,11 +218,19 @@ class DialectsTest {
     }
 
     @Test
-    void theProbeIsInTheLanguageOfTheStorage() throws Exception {
-
-        storage(QueryLanguage.LOGQL).probe().evaluate(AT);
+    void theProbeOfLokiReadsLogsAndMayBeRefused() throws Exception {
+        Expression probe = storage(QueryLanguage.LOGQL).probe();
+        status = 400;
+        body = "stream selector is missing required matchers";
+        assertThat(probe.evaluate(AT)).isEmpty();
         assertThat(requests)
-                .containsExactly("/loki/api/v1/query query=vector(1)&time=2026-01-01T00:10:00Z");
+                .singleElement()
+                .asString()
+                .startsWith("/loki/api/v1/query query=count_over_time({");
+
+        status = 500;
+        body = "empty ring";
+        assertThatThrownBy(() -> probe.evaluate(AT)).hasMessageContaining("empty ring");
     }
 
     @Test

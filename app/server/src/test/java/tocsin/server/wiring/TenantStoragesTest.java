@@ -39,6 +39,7 @@ class TenantStoragesTest {
     private final HttpServer mock =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private volatile String refusedTenant = "bank";
+    private volatile String series = sample("");
 
     /// A request that the mock accepted.
     private record Seen(String path, String tenant, String text) {}
@@ -79,14 +80,19 @@ class TenantStoragesTest {
                     packed
                             ? SeriesProto.compress(new ProtoOut(8).bytes(1, new byte[0]).toBytes())
                             : """
-                            {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[1,"1"]}]}}\
+                                    {"status":"success","data":{"resultType":"vector","result":[%s]}}\
                             """
+                                    .formatted(series)
                                     .getBytes(UTF_8);
             exchange.getResponseHeaders()
                     .add("Content-Type", packed ? "application/x-protobuf" : "application/json");
             exchange.sendResponseHeaders(200, response.length);
             exchange.getResponseBody().write(response);
         }
+    }
+
+    private static String sample(String labels) {
+        return "{'metric':{%s},'value':[1,'1']}".formatted(labels).replace('\'', '"');
     }
 
     private static String unpacked(byte[] body) {
@@ -115,10 +121,10 @@ class TenantStoragesTest {
                 """
                 scopes: {label: team, teams: {shop: {rule_files: [shop.yml]}, bank: {rule_files: [bank.yml]}}}
                 storages: [{name: remote, %s}]
-                storage: {api: remote, rules: remote}
+                storage: {api: %s, rules: remote}
                 alerting: {alertmanagers: [{multi_tenant: true, static_configs: [{targets: ['HOST']}]}]}
                 """
-                        .formatted(storage)
+                        .formatted(storage, storage.contains("logsql") ? "local" : "remote")
                         .replace("HOST", "127.0.0.1:" + mock.getAddress().getPort()));
         return site.tocsin(
                 "data",
@@ -254,6 +260,51 @@ class TenantStoragesTest {
                     .filteredOn(each -> each.text().contains("replayed"))
                     .isNotEmpty()
                     .allMatch(each -> each.text().contains("team=\"shop\""));
+        }
+    }
+
+    @Test
+    void aTenantKeepsItsOwnLabelWithTheNameOfTheScope() throws Throwable {
+        series = sample("'team':'bank'") + "," + sample("'team':'green'");
+        try (var site = new Installation(root)) {
+            Endpoint member =
+                    start(
+                            site,
+                            "multi_tenant: true, write: {url: 'http://HOST/push'}, query: {urls:"
+                                    + " ['http://HOST']}",
+                            "{record: total, expr: load}, {alert: Up, expr: up}");
+
+            eventually(() ->
+                    assertThat(texts("/push", "shop"))
+                            .anyMatch(text -> text.matches("(?s).*total.{4}team..green.*")));
+            eventually(() ->
+                    assertThat(
+                                    new TeamClient(member, "shop")
+                                            .get("/api/v1/alerts")
+                                            .ok()
+                                            .json()
+                                            .findValuesAsText("exported_team"))
+                            .containsExactlyInAnyOrder("bank", "green"));
+            assertThat(texts("/push", "shop")).noneMatch(text -> text.contains("shop"));
+        }
+    }
+
+    @Test
+    void aTeamsAlertOnLogsHasItsFieldsAndNoVariableOfTheServer() throws Throwable {
+        series = sample("'k8s.pod':'cart'");
+        try (var site = new Installation(root)) {
+            Endpoint member =
+                    start(
+                            site,
+                            "query: {urls: ['http://HOST'], language: logsql}",
+                            """
+                            {alert: Panic, expr: panic, annotations: {text: '{{ index $labels "k8s.pod" }} {{ $labels.k8s_pod }} %{PATH}'}}\
+                            """);
+
+            eventually(() ->
+                    assertThat(new TeamClient(member, "shop").text("/api/v2/alerts"))
+                            .contains("cart cart %{PATH}", "/rules?search=Panic")
+                            .doesNotContain("k8s.pod"));
         }
     }
 }

@@ -10,11 +10,11 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.TemplateExpander;
 import tocsin.rules.internal.group.LogExpression;
 import tocsin.rules.internal.group.LogsFunction;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.state.AlertResult;
+import tocsin.rules.internal.state.AlertTemplates;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -81,26 +82,21 @@ final class LogQuotes {
     ///
     /// @param alerts one for each sample, expanded without lines
     List<AlertResult> addTo(
-            List<AlertResult> alerts, List<Sample> samples, TemplateExpander templates) {
+            List<AlertResult> alerts, List<Sample> samples, AlertTemplates templates) {
         var results = new ArrayList<AlertResult>(alerts.size());
         for (int i = 0; i < alerts.size(); i++) {
             AlertResult alert = alerts.get(i);
-            var data =
-                    new TemplateExpander.Data(
-                            rule.name(),
-                            samples.get(i).labels(),
-                            alert.value(),
-                            null,
-                            slot.toEpochMilli());
+
             results.add(
                     new AlertResult(
-                            alert.labels(), annotations(alert, data, templates), alert.value()));
+                            alert.labels(),
+                            annotations(alert, samples.get(i), templates),
+                            alert.value()));
         }
         return results;
     }
 
-    private Labels annotations(
-            AlertResult alert, TemplateExpander.Data data, TemplateExpander templates) {
+    private Labels annotations(AlertResult alert, Sample sample, AlertTemplates templates) {
         Optional<RuleAlert> known = Optional.ofNullable(active.get(alert.labels()));
         Optional<AlertState> before = known.flatMap(RuleAlert::state);
         var delays = new AlertState.Delays(rule.holdFor(), rule.keepFiringFor());
@@ -111,7 +107,9 @@ final class LogQuotes {
         LabelsBuilder annotations = alert.annotations().toBuilder();
         rule.annotations()
                 .forEach((name, text) -> {
-                    if (!callsLogs(text, data, templates)) {
+                    Supplier<String> expansion =
+                            () -> templates.annotation(text, sample, alert.labels());
+                    if (!callsLogs(text, expansion)) {
                         return;
                     }
                     LogsFunction logs = this::fetch;
@@ -119,7 +117,7 @@ final class LogQuotes {
                             name,
                             isFiring(before)
                                     ? known.orElseThrow().annotations().get(name)
-                                    : logs.during(() -> templates.expand(text, data)));
+                                    : logs.during(expansion));
                 });
         return annotations.build();
     }
@@ -128,8 +126,7 @@ final class LogQuotes {
         return state.orElse(null) instanceof AlertState.Firing;
     }
 
-    private static boolean callsLogs(
-            String text, TemplateExpander.Data data, TemplateExpander templates) {
+    private static boolean callsLogs(String text, Supplier<String> expansion) {
         var called = new AtomicBoolean();
         LogsFunction probe =
                 (_, _) -> {
@@ -137,7 +134,7 @@ final class LogQuotes {
                     return "";
                 };
         if (text.contains("logs")) {
-            var _ = probe.during(() -> templates.expand(text, data));
+            var _ = probe.during(expansion);
         }
         return called.get();
     }

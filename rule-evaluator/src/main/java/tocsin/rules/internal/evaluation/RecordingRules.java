@@ -5,7 +5,9 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleOrigin;
+import tocsin.rules.internal.group.UnlabelledSink;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,14 +22,18 @@ final class RecordingRules {
             RuleOrigin origin,
             List<Sample> result,
             long sampleMillis,
-            int limit)
+            RuleGroup group)
             throws EvaluationException {
         var samples = new ArrayList<Sample>(result.size());
         var seen = new HashSet<Labels>(2 * result.size());
         for (Sample sample : result) {
             LabelsBuilder labels = sample.labels().toBuilder().set(Labels.METRIC_NAME, rule.name());
             rule.labels().forEach(labels::set);
-            Labels built = origin.keepExporterLabels(sample.labels(), labels.build());
+            Labels built =
+                    group.sink() instanceof UnlabelledSink tenant
+                            ? labels.set(tenant.label(), sample.labels().get(tenant.label()))
+                                    .build()
+                            : origin.keepExporterLabels(sample.labels(), labels.build());
             if (!seen.add(built)) {
                 throw new EvaluationException(
                         "vector contains metrics with the same labelset after applying rule"
@@ -35,6 +41,7 @@ final class RecordingRules {
             }
             samples.add(new Sample(built, sampleMillis, sample.value(), sample.histogram()));
         }
+        int limit = group.spec().limit();
         if (limit > 0 && samples.size() > limit) {
             throw new EvaluationException(
                     "exceeded limit of " + limit + " with " + samples.size() + " series");

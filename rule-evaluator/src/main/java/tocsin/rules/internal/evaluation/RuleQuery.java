@@ -2,21 +2,24 @@ package tocsin.rules.internal.evaluation;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
+import tocsin.rules.AlertState;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.AlertVariables;
 import tocsin.rules.internal.group.LogExpression;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.state.AlertResult;
+import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Tick;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +43,9 @@ final class RuleQuery {
     private final Map<Labels, Long> open;
     private final List<RuleIndex.Source> sources;
     private final Optional<LogQuotes> quotes;
+
+    /// The states of the active alerts, if a template needs them.
+    private final Map<Labels, Optional<AlertState>> states = new HashMap<>();
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -74,6 +80,12 @@ final class RuleQuery {
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.open = holds ? context.stored().openSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
+        if (rule.spec() instanceof RuleSpec.Alerting spec
+                && spec.annotations().values().stream().anyMatch(AlertVariables::readsActiveAt)) {
+            context.stored()
+                    .active(rule.key())
+                    .forEach(alert -> states.put(alert.labels(), alert.state()));
+        }
         this.quotes =
                 rule.spec() instanceof RuleSpec.Alerting spec
                                 && rule.expression() instanceof LogExpression source
@@ -102,7 +114,7 @@ final class RuleQuery {
                                     rule.origin(),
                                     result.samples(),
                                     sampleMillis,
-                                    group.spec().limit()),
+                                    group),
                             List.of(),
                             OverdueInputs.NONE,
                             samplesRead(result));
@@ -140,10 +152,14 @@ final class RuleQuery {
         if (samples.isEmpty()) {
             return List.of();
         }
-        TemplateExpander templates = context.templates().templatesOf(group.spec());
-        List<AlertResult> alerts =
-                AlertResult.of(
-                        rule, spec, samples, open.keySet(), tick.slot().toEpochMilli(), templates);
+        var templates =
+                new AlertTemplates(
+                        rule,
+                        spec,
+                        tick.slot(),
+                        context.templates().templatesOf(group.spec()),
+                        alert -> states.getOrDefault(alert, Optional.empty()));
+        List<AlertResult> alerts = AlertResult.of(templates, samples, open.keySet());
         return quotes.map(lines -> lines.addTo(alerts, samples, templates)).orElse(alerts);
     }
 

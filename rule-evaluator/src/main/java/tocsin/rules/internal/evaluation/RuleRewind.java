@@ -12,6 +12,7 @@ import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.state.AlertBatch;
 import tocsin.rules.internal.state.AlertResult;
+import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
@@ -100,8 +101,7 @@ final class RuleRewind {
             List<Sample> samples =
                     switch (rule.spec()) {
                         case RuleSpec.Recording spec ->
-                                RecordingRules.samples(
-                                        spec, rule.origin(), result, at, group.spec().limit());
+                                RecordingRules.samples(spec, rule.origin(), result, at, group);
                         case RuleSpec.Alerting spec -> fold(spec, slot, result);
                     };
             series = Optional.of(samples.stream().map(Sample::labels).collect(Collectors.toSet()));
@@ -127,12 +127,14 @@ final class RuleRewind {
         Refold fold = refold.orElseThrow();
         List<AlertResult> alerts =
                 AlertResult.of(
-                        rule,
-                        spec,
+                        new AlertTemplates(
+                                rule,
+                                spec,
+                                slot,
+                                context.templates().templatesOf(group.spec()),
+                                fold::stateOf),
                         result,
-                        openBefore,
-                        slot.toEpochMilli(),
-                        context.templates().templatesOf(group.spec()));
+                        openBefore);
         context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         List<Sample> samples = fold.step(slot, alerts);
         long at = group.sampleMillis(slot);

@@ -207,7 +207,14 @@ public final class Rule {
     /// The path of the rule's query page. It is cached, because every alert links to it.
     public String graphPath() {
         if (graphPath == null) {
-            graphPath = ExpressionLink.path(expression.canonical(), ExpressionLink.TABLE);
+            // The console cannot graph logs. Templates still find the expression in the link.
+            graphPath =
+                    expression.language().readsLogs()
+                            ? "/rules?search=%s&g0.expr=%s"
+                                    .formatted(
+                                            ExpressionLink.escape(spec.name()),
+                                            ExpressionLink.escape(expression.canonical()))
+                            : ExpressionLink.path(expression.canonical(), ExpressionLink.TABLE);
         }
         return graphPath;
     }

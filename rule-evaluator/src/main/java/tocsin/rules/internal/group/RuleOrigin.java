@@ -8,24 +8,27 @@ import tocsin.rules.RuleGroupSpec;
 
 import java.util.Optional;
 
-/// How the source for which a rule runs affects its results. Thread-safe.
+/// How the source or tenant for which a rule runs affects its results. Thread-safe.
 ///
 /// @param series empty for a rule that reads all sources
-public record RuleOrigin(Optional<SourceSeries> series) {
+/// @param tenantLabel the scope's label, for a rule on a multi-tenant storage
+public record RuleOrigin(Optional<SourceSeries> series, Optional<String> tenantLabel) {
     static RuleOrigin of(Expressions expressions) {
-        return new RuleOrigin(
-                expressions instanceof ScopedExpressions scoped
-                        ? scoped.sourceSeries()
-                        : Optional.empty());
+        return expressions instanceof ScopedExpressions scoped
+                ? new RuleOrigin(scoped.sourceSeries(), scoped.tenantLabel())
+                : new RuleOrigin(Optional.empty(), Optional.empty());
     }
 
     /// Gives a result back an exporter's own label, which the source's has replaced. It does so
-    /// only if the result is then still one of the source's series.
+    /// only if the result is then still one of the source's series. A tenant's own label gets the
+    /// prefix `exported_`, as in a scrape.
     ///
     /// @param read the labels that the expression gave
     public Labels keepExporterLabels(Labels read, Labels result) {
         if (series.isEmpty()) {
-            return result;
+            return tenantLabel
+                    .map(name -> withExported(name, read.get(name), result))
+                    .orElse(result);
         }
         ExporterLabels exporters = series.get().lookup().exporterLabels(series.get().source());
         Labels kept = result;
@@ -33,6 +36,17 @@ public record RuleOrigin(Optional<SourceSeries> series) {
             kept = read.has(name) ? kept.with(name, read.get(name)) : kept;
         }
         return exporters.contains(kept) ? kept : result;
+    }
+
+    private static Labels withExported(String name, String value, Labels result) {
+        if (value.isEmpty() || value.equals(result.get(name))) {
+            return result;
+        }
+        String free = "exported_" + name;
+        while (result.has(free)) {
+            free = "exported_" + free;
+        }
+        return result.with(free, value);
     }
 
     /// Whether an alert of a rule that reads no series, such as `Watchdog`, may fire.

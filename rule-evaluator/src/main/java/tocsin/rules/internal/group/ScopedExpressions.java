@@ -24,10 +24,11 @@ public final class ScopedExpressions implements Expressions {
     private final Scope scope;
     private final Expressions confined;
     private final Optional<SourceSeries> sourceSeries;
+    private final boolean tenant;
 
     /// @param confined reads only what `storage` has in the scope
     public ScopedExpressions(Expressions storage, Scope scope, Expressions confined) {
-        this(storage, scope, confined, Optional.empty());
+        this(storage, scope, confined, Optional.empty(), false);
     }
 
     /// @param engine evaluates `confined`
@@ -39,18 +40,31 @@ public final class ScopedExpressions implements Expressions {
                 confined,
                 engine.source() instanceof SourceSeries series
                         ? Optional.of(series)
-                        : Optional.empty());
+                        : Optional.empty(),
+                false);
     }
 
     private ScopedExpressions(
             Expressions storage,
             Scope scope,
             Expressions confined,
-            Optional<SourceSeries> sourceSeries) {
+            Optional<SourceSeries> sourceSeries,
+            boolean tenant) {
+        this.tenant = tenant;
         this.sourceSeries = sourceSeries;
         this.storage = storage;
         this.scope = scope;
         this.confined = confined;
+    }
+
+    /// A copy that knows whether the storage keeps the team apart without a label
+    public ScopedExpressions onTenant(boolean isTenant) {
+        return new ScopedExpressions(storage, scope, confined, sourceSeries, isTenant);
+    }
+
+    /// The scope's label, if the team's series may have their own of that name.
+    Optional<String> tenantLabel() {
+        return tenant ? Optional.of(scope.label()) : Optional.empty();
     }
 
     Optional<SourceSeries> sourceSeries() {

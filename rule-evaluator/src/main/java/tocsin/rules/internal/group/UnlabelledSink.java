@@ -5,7 +5,8 @@ import tocsin.rules.SampleSink;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Writes a tenant's results without the scope's label, as a multi-tenant storage keeps them.
+/// Writes a tenant's results without the scope's label, as a multi-tenant storage keeps them. Only
+/// the series of alerts have that. In a recorded series, a label of that name is the tenant's own.
 
 public record UnlabelledSink(SampleSink tenant, String label) implements SampleSink {
     @Override
@@ -33,7 +34,9 @@ public record UnlabelledSink(SampleSink tenant, String label) implements SampleS
         return samples.stream()
                 .map(each ->
                         new Sample(
-                                each.labels().without(names),
+                                SeriesName.of(each.labels()).alert().isEmpty()
+                                        ? each.labels()
+                                        : each.labels().without(names),
                                 each.timestampMillis(),
                                 each.value(),
                                 each.histogram()))

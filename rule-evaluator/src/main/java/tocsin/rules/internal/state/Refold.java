@@ -126,6 +126,11 @@ public final class Refold {
         return tracks.computeIfAbsent(result.labels().fingerprint(), _ -> new Track(result));
     }
 
+    /// The state of an alert before the next step.
+    public Optional<AlertState> stateOf(Labels alert) {
+        return Optional.ofNullable(tracks.get(alert.fingerprint())).flatMap(track -> track.state);
+    }
+
     /// Applies the next evaluation.
     ///
     /// @return its samples of `ALERTS` and `ALERTS_FOR_STATE`
