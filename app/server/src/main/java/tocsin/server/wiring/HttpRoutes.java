@@ -237,7 +237,7 @@ record HttpRoutes(
         pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts()));
         pages.add(telemetry.requestHandler());
         // The last handler is the outermost.
-        configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs::label)));
+        configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs)));
         return pages;
     }
 

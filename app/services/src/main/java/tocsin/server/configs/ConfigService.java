@@ -92,7 +92,18 @@ public final class ConfigService {
 
     /// The tenant that a request acts for, as in [Tenant#of].
     public Tenant tenant(Optional<Scope> scope, String asked) {
-        return Tenant.of(scope, label(), asked);
+        return scope.isEmpty() && namesDefaultTenant(asked)
+                ? Tenant.DEFAULT
+                : Tenant.of(scope, label(), asked);
+    }
+
+    /// Whether a caller without a scope means the default tenant by a name. A real tenant called
+    /// `fake` keeps that name.
+    public boolean namesDefaultTenant(String name) {
+        return name.equals(Tenant.ANONYMOUS)
+                || (name.equals(Tenant.FAKE.name())
+                        && !store.hasDocuments(Tenant.FAKE)
+                        && !teams.scopes().teams().containsKey(name));
     }
 
     /// The tenants to offer to a caller: those of the scope, or else all that have documents.

@@ -122,6 +122,10 @@ public final class ConfigStore {
         return Set.copyOf(usage.keySet());
     }
 
+    boolean hasDocuments(Tenant tenant) {
+        return usage.containsKey(tenant);
+    }
+
     /// The size of everything stored.
     public Usage usage() {
         return total;

@@ -15,6 +15,9 @@ public record Tenant(String name) {
     /// What a caller without a scope calls the default tenant.
     public static final String ANONYMOUS = "anonymous";
 
+    /// What Loki and Cortex send when they have no tenants.
+    static final Tenant FAKE = new Tenant("fake");
+
     /// The request header that names a tenant.
     public static final String HEADER = "X-Scope-OrgID";
 
@@ -42,7 +45,7 @@ public record Tenant(String name) {
     /// @throws ConfigException if the caller may not act for it, or has to name one
     public static Tenant of(Optional<Scope> scope, String label, String asked) {
         if (scope.isEmpty()) {
-            return asked.isEmpty() || asked.equals(ANONYMOUS) ? DEFAULT : named(asked);
+            return asked.isEmpty() ? DEFAULT : named(asked);
         }
         Scope own = scope.get();
         if (!own.label().equals(label)) {

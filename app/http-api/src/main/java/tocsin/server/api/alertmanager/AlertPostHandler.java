@@ -5,6 +5,8 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
@@ -19,10 +21,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /// `POST /api/v2/alerts`.
 public final class AlertPostHandler implements FastPathHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertPostHandler.class);
     static final String PATH = "/api/v2/alerts";
     private static final Route ROUTE =
             new Route(
@@ -38,6 +42,7 @@ public final class AlertPostHandler implements FastPathHandler {
     private final AlertBounds bounds;
     private final AlertPool pool;
     private final ApiMetrics metrics;
+    private final AtomicLong warnedInMinute = new AtomicLong();
 
     /// Posts alerts to this pipeline.
     ///
@@ -99,6 +104,9 @@ public final class AlertPostHandler implements FastPathHandler {
         metrics.truncated(posted.truncated());
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.rejections().lines();
+        if (!problems.isEmpty()) {
+            warn(problems.getFirst());
+        }
         if (leftOut > 0) {
             problems.add(Rejections.overCapacity(leftOut, alerts, alerting.reachedLimits(alerts)));
         }
@@ -106,5 +114,13 @@ public final class AlertPostHandler implements FastPathHandler {
             throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));
         }
         return Response.ok().build();
+    }
+
+    /// Senders log only the status, and repeat their alerts, so one reason a minute is logged.
+    private void warn(String reason) {
+        long minute = alerting.now().getEpochSecond() / 60;
+        if (warnedInMinute.getAndSet(minute) != minute) {
+            LOG.atWarn().addKeyValue("err", reason).log("A posted alert was rejected");
+        }
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Scope;
 import tocsin.server.configs.ConfigException;
+import tocsin.server.configs.ConfigService;
 import tocsin.server.configs.Tenant;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
@@ -18,7 +19,6 @@ import tocsin.server.http.RequestScope;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Serves existing routes again below `/mimir`, and confines a request on any route to the tenant
@@ -52,7 +52,7 @@ public final class MimirMount extends Handler.Wrapper {
     private static final Pattern BARE_FILTER = Pattern.compile("(^|&)(file|rule_group|rule_name)=");
 
     private final String prefix;
-    private final Supplier<String> label;
+    private final ConfigService configs;
 
     private record Alias(String from, String to) {
         /// Whether the target is a route of this package, which finds its tenant itself.
@@ -64,10 +64,9 @@ public final class MimirMount extends Handler.Wrapper {
     /// Creates the handler, which must be the outermost.
     ///
     /// @param prefix the route prefix
-    /// @param label the label of scopes
-    public MimirMount(String prefix, Supplier<String> label) {
+    public MimirMount(String prefix, ConfigService configs) {
         this.prefix = prefix;
-        this.label = label;
+        this.configs = configs;
     }
 
     @Override
@@ -195,8 +194,11 @@ public final class MimirMount extends Handler.Wrapper {
             if (!name.equals(RequestScope.TENANT)) {
                 return super.getAttribute(name);
             }
-            boolean isDefault = tenants.equals(List.of(Tenant.ANONYMOUS)) && isUnconfined();
-            return tenants.isEmpty() || isDefault ? null : new Scope(label.get(), tenants);
+            boolean isDefault =
+                    tenants.size() == 1
+                            && configs.namesDefaultTenant(tenants.getFirst())
+                            && isUnconfined();
+            return tenants.isEmpty() || isDefault ? null : new Scope(configs.label(), tenants);
         }
 
         private boolean isUnconfined() {
