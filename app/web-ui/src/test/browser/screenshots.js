@@ -1,9 +1,10 @@
-// Takes the manual's screenshots from `tocsin demo --cluster`, and writes them to docs/images. Needs pngquant.
+// Takes the manual's screenshots from `tocsin demo --cluster` and a member with a schedule, and writes them to docs/images. Needs pngquant.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { eventually, launchBrowser, startDemo } from "./harness.js";
+import { startRota } from "./rota.js";
 
 const DESKTOP = { viewport: { width: 1280, height: 760 } };
 const PHONE = { viewport: { width: 390, height: 620 }, hasTouch: true, isMobile: true };
@@ -22,9 +23,10 @@ for (const [file, device, path, content] of [
   ["console-phone.png", PHONE, "", ".excerpt"],
   ["console-alert.png", DESKTOP, `alerts/${disk}`, "main:has(canvas):has(.timeline)"],
   ["console-explain.png", { viewport: { width: 1280, height: 560 } }, "explain?filter=BackupTooOld", ".timeline"],
+  ["console-on-call.png", DESKTOP, await startRota(), ".period.override"],
 ]) {
   const page = await browser.newPage({ ...device, timezoneId: "UTC" });
-  await page.goto(url + path);
+  await page.goto(new URL(path, url).href);
   await page.locator(content).first().waitFor();
   writeFileSync(join(process.env.TOCSIN_DOCS, file), execFileSync("pngquant", ["--nofs", "--strip", "128", "-"], { input: await page.screenshot() }));
   await page.close();

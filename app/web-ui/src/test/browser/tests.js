@@ -110,7 +110,7 @@ scenario("a phone acknowledges in two taps, from the list and from an alert's pa
 
 scenario("the menu has groups, which a phone opens all at once", async () => {
   await open("");
-  assert.deepEqual(await page.locator(".bar nav :is(a, summary):visible").allInnerTexts(), ["Alerts", "Silences", "Investigate", "Configuration", "System"]);
+  assert.deepEqual(await page.locator(".bar nav :is(a, summary):visible").allInnerTexts(), ["Alerts", "Silences", "On call", "Investigate", "Configuration", "System"]);
   await page.click("summary >> text=System");
   await page.click("summary >> text=Configuration");
   assert.deepEqual(await page.locator("#menu a:visible").allInnerTexts(), ["Rules", "Routes", "Receivers", "Teams"]);
@@ -245,6 +245,93 @@ scenario("silences take local times, presets and a one-click extension", async (
   await page.reload();
   await see("time", "2099-01-01 07:00:00 UTC");
   await page.uncheck("#utc");
+});
+
+scenario("after s, the keyboard is at the first field that needs text", async () => {
+  await open(`alerts/${wave}`);
+  await loads(keys("s"));
+  await see("#comment:focus");
+  await keys("Tab");
+  await see("button:focus", "Silence");
+  await open("silences/new");
+  await see("#filter:focus");
+});
+
+scenario("a rule's silence matches its alerts, and a phone shows that above the button", async () => {
+  page = await login("admin", TOUCH);
+  await open("rules");
+  assert.equal(await page.getByText("Silence…").count(), 1);
+  await loads(page.getByLabel("Silence Wave").tap());
+  assert.match(await page.inputValue("#filter"), /alertname="Wave", ?severity="warning"}?$/);
+  await see("#preview", "Matches 1 of");
+  await page.fill("#filter", 'severity="warning"');
+  await see("#preview .rest");
+  const distance = (await page.locator("button.primary").boundingBox()).y - (await page.locator("#preview").boundingBox()).y;
+  assert.ok(distance > 0 && distance < PHONE.height / 2, `the button is ${distance} px below the preview`);
+  await page.close();
+});
+
+scenario("a recurring silence needs no YAML, even across midnight", async () => {
+  await open("recurring-silences/new?filter=job%3Dbatch");
+  await page.keyboard.type("nights");
+  await page.getByLabel("Wed").uncheck();
+  await page.fill("#from", "22:00");
+  await page.fill("#comment", "batch jobs");
+  await submit("Preview");
+  await see("#preview li", /22:00:00.* to .*04:00:00/);
+  await submit("Save");
+  await see(".panel", "Mon, Tue, Thu, Fri from 22:00 to 04:00 on the next day (Asia/Tokyo)");
+  await open("recurring-silences/nights/edit");
+  assert.equal(await page.inputValue("#from"), "22:00");
+  await page.click("text=Another schedule");
+  await page.fill("#schedule", "months: [may]");
+  assert.ok(await page.isDisabled("#from"));
+  await submit("Save");
+  await see("pre", "months");
+  await submit("Delete");
+});
+
+scenario("the on-call timeline has people, gaps and overrides in the selected zone", async () => {
+  await open("on-call");
+  await see("#personal li", /09:00 to .* 03:00/);
+  await see("#heartbeats", "Never pinged");
+  await see("#chains li", "+5m");
+  await see(".keys", "ben");
+  const colours = await page.$$eval(".week .rotation", (bars) => bars.map((bar) => getComputedStyle(bar).backgroundColor));
+  assert.equal(new Set(colours).size, 2);
+  const hourOfGap = () => page.$eval(".week:nth-child(2) .gap", (gap) => Math.round((7 * 24 * gap.offsetLeft) / gap.parentElement.offsetWidth));
+  assert.equal(await hourOfGap(), 3);
+  await page.check("#utc");
+  assert.equal(await hourOfGap(), 18);
+  await see("#personal li", /00:00 to .* 18:00/);
+  await page.uncheck("#utc");
+
+  const day = new Date(Date.now() + 3 * 864e5).toISOString().slice(0, 10);
+  await page.click("text=New override");
+  await page.fill("#add", "anna");
+  await page.fill("#startsAt", `${day}T04:00`);
+  await page.fill("#endsAt", `${day}T08:00`);
+  await submit("Save");
+  await see(".problem", "unknown person");
+  await page.fill("#add", "ana");
+  await submit("Save");
+  await page.click(".week .override");
+  await see(".picked", /^ana \(override\): .* 04:00 to .* 08:00$/);
+});
+
+scenario("a user who is no person picks a name once", async () => {
+  page = await login("viewer");
+  await open("on-call");
+  await page.getByLabel("Person").selectOption("ben");
+  await submit("Show");
+  await page.goto(`${url}on-call`, { waitUntil: "commit" });
+  await see("#personal:has(li)", "Shifts of ben");
+  await page.close();
+});
+
+scenario("the status page has tocsin.yml without its secrets", async () => {
+  await open("status");
+  await see("pre", "timeout: 1d token: <secret>");
 });
 
 scenario("the silence list expires a silence and stays on the list", async () => {

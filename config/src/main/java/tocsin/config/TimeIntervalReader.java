@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.CalendarRanges;
 import tocsin.template.TimeZones;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;

@@ -2,6 +2,7 @@ package tocsin.oncall.internal;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 
 import java.time.Duration;
 import java.util.List;
@@ -28,5 +29,10 @@ public record Heartbeat(
     public Heartbeat {
         labels = labels.with(Labels.ALERT_NAME, MISSING).with(LABEL, name);
         matchers = List.copyOf(matchers);
+    }
+
+    /// Whether a caller with this scope, or with none, may see it.
+    public boolean isVisibleTo(Optional<Scope> caller) {
+        return caller.map(scope -> scope.contains(labels)).orElse(true);
     }
 }

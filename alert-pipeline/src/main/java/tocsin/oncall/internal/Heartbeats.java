@@ -114,6 +114,11 @@ public final class Heartbeats {
         return Optional.ofNullable(configured.get(name));
     }
 
+    /// Thread-safe.
+    public boolean isEmpty() {
+        return configured.isEmpty();
+    }
+
     /// Sorted by name.
     public List<Status> list() {
         return configured.values().stream()

@@ -282,7 +282,10 @@ paths:
   /on-call:
     get:
       summary: Who is on call
-      parameters: [{name: schedule, in: query, description: "Default: all", schema: {type: string}}]
+      parameters:
+        - {name: schedule, in: query, description: "Default: all", schema: {type: string}}
+        - {name: person, in: query, description: "Whose shifts to list. Default: the login", schema: {type: string}}
+        - {name: page, in: query, schema: {type: integer}}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
     post:
       summary: Create or end an override
@@ -296,8 +299,8 @@ paths:
                 schedule: {type: string}
                 add: {type: string}
                 remove: {type: string}
-                startsAt: {type: string, description: A local time of the schedule}
-                endsAt: {type: string, description: A local time of the schedule}
+                startsAt: {type: string, description: "RFC 3339, or a local time of the schedule"}
+                endsAt: {type: string, description: "RFC 3339, or a local time of the schedule"}
                 comment: {type: string}
                 delete: {type: string, description: The ID of an override to end}
             example: {schedule: database, add: ben, endsAt: "2100-01-01T09:00"}
@@ -315,7 +318,12 @@ paths:
               properties:
                 name: {type: string}
                 filter: {type: string, description: Matchers}
-                schedule: {type: string, description: Time intervals in YAML}
+                day: {type: array, items: {type: string}, description: "The weekdays on which a window starts, from Mon to Sun"}
+                from: {type: string, description: "Such as 22:00"}
+                to: {type: string, description: On the next day unless it is after `from`}
+                timeZone: {type: string, description: "Default: UTC"}
+                daysOfMonth: {type: string, description: "Ranges such as 1:7, separated by commas"}
+                schedule: {type: string, description: "Time intervals in YAML, instead of the five fields above"}
                 createdBy: {type: string}
                 comment: {type: string}
                 replace: {type: boolean}

@@ -20,7 +20,9 @@ final class OnCallPageTest {
             Files.writeString(
                     folder.resolve("b-routes.yml"),
                     """
+                    outbox: {receivers: {hook: {escalations: [{schedule: db, after: 7m}]}}}
                     on_call:
+                      heartbeats: {backup: {timeout: 1d}}
                       people: {ana: {aliases: [b], notify: [{receiver: hook}]}, ben: {notify: [{receiver: hook}]}}
                       schedules:
                         db:
@@ -36,13 +38,19 @@ final class OnCallPageTest {
             String page = ana.get("/on-call");
             assertThat(page)
                     .contains("<b>ana</b>", "Cover for me tonight", "name=\"add\" value=\"ben\"");
+            assertThat(page).contains("My shifts", ">on call<", "b-routes/backup", "+7m");
+            assertThat(member.user("root").get("/status")).contains("a-routes.yml");
+            assertThat(ana.get("/status")).doesNotContain("a-routes.yml");
+            assertThat(ana.get("/rules")).containsPattern("silences/new\\?filter=[^\"]*%22beta%22");
             String tap =
                     FORM
                             + "add=ben&remove=ana&startsAt=%s&endsAt=%s"
                                     .formatted(value(page, "startsAt"), value(page, "endsAt"));
 
             var other = member.user("a");
-            assertThat(other.get("/on-call")).contains("No schedules").doesNotContain("b-routes");
+            assertThat(other.get("/on-call?person=ana"))
+                    .contains("No schedules")
+                    .doesNotContain("b-routes");
             assertThat(other.submit("/on-call", tap).statusCode()).isEqualTo(404);
             assertThat(ana.submit("/on-call", FORM + "add=%3Ccy%3E&endsAt=2100-01-01T00:00").body())
                     .contains("unknown person", "value=\"&lt;cy&gt;\"");

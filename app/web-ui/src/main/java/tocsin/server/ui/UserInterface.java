@@ -133,12 +133,12 @@ public final class UserInterface {
                         new Banner(checks, ports.alerting()::now),
                         picker,
                         editor.isPresent(),
-                        () -> onCall.filter(each -> !each.rosters().isEmpty()).isPresent());
+                        () -> onCall.filter(OnCallPage.Ports::isConfigured).isPresent());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
         var optional = new ArrayList<Object>();
         editor.ifPresent(each -> optional.addAll(each.pages(ports.alerting()::now, render)));
-        onCall.ifPresent(each -> optional.add(new OnCallPage(each, render)));
+        onCall.ifPresent(each -> optional.add(new OnCallPage(each, ports.outbox(), render)));
         return joined(
                 optional,
                 assets,

@@ -104,6 +104,6 @@ public final class HeartbeatsResource {
     }
 
     private static boolean isVisible(Heartbeat heartbeat) {
-        return RequestScope.current().map(scope -> scope.contains(heartbeat.labels())).orElse(true);
+        return heartbeat.isVisibleTo(RequestScope.current());
     }
 }

@@ -21,41 +21,48 @@ import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ScheduleProblem;
-import tocsin.oncall.internal.Shift;
 import tocsin.oncall.internal.ShiftOverride;
 import tocsin.server.api.tocsin.LoopCalls;
+import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Paging;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `/on-call`: who is on call. For one schedule, it also has the next four weeks and the overrides.
+/// `/on-call`: the schedules, one person's shifts, the heartbeats and the steps of receivers. One
+/// schedule alone has more weeks, and its overrides.
 @Path("/on-call")
 @Scoped(Scoping.CONFINED)
 public final class OnCallPage {
     private static final String SECTION = "On call";
-    private static final Duration PERIOD = Duration.ofDays(28);
-    private static final int MAX_SHIFTS = 200;
+    private static final int SCHEDULES_PER_PAGE = 10;
+    private static final int WEEKS_OF_ONE = 4;
+    private static final int WEEKS_OF_SEVERAL = 2;
+    private static final int MAX_ITEMS = 50;
 
     private final Ports ports;
+    private final OutboxService outbox;
     private final Rendering render;
 
     /// What the page reads and changes.
@@ -63,6 +70,11 @@ public final class OnCallPage {
     /// @param loop that of the rosters, calendars and heartbeats
     public record Ports(
             Rosters rosters, Calendars calendars, Heartbeats heartbeats, EventLoop loop) {
+        /// Whether the menu should offer the page.
+        public boolean isConfigured() {
+            return !rosters.isEmpty() || !heartbeats.isEmpty();
+        }
+
         /// The schedules in the scope of the request.
         List<Roster> visible() {
             return rosters.all().stream()
@@ -71,20 +83,37 @@ public final class OnCallPage {
         }
     }
 
-    record Row(String id, String who, String from, String to, String note) {}
+    record OverrideRow(String id, String effect, Ago from, Ago to, String note) {}
 
-    record Details(
-            List<ScheduleProblem> problems,
-            List<Row> shifts,
-            boolean more,
-            List<Row> overrides,
-            Set<String> people,
-            Map<String, String> input) {}
+    record Details(List<OverrideRow> overrides, Set<String> people, Map<String, String> input) {}
 
-    record Model(List<ScheduleView> schedules, @Nullable Details details, String error) {}
+    /// The start of a list that is not empty.
+    record Excerpt<T>(List<T> items, boolean more) {
+        static <T> Optional<Excerpt<T>> of(List<T> all) {
+            return all.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Excerpt<>(
+                                    all.stream().limit(MAX_ITEMS).toList(),
+                                    all.size() > MAX_ITEMS));
+        }
+    }
 
-    public OnCallPage(Ports ports, Rendering render) {
+    /// @param narrowed whether the request names a schedule
+    record Model(
+            List<ScheduleView> schedules,
+            Paging paging,
+            String what,
+            boolean narrowed,
+            @Nullable Details details,
+            @Nullable PersonalShifts personal,
+            Optional<Excerpt<HeartbeatRow>> heartbeats,
+            Optional<Excerpt<ChainView>> chains,
+            String error) {}
+
+    public OnCallPage(Ports ports, OutboxService outbox, Rendering render) {
         this.ports = ports;
+        this.outbox = outbox;
         this.render = render;
     }
 
@@ -94,10 +123,10 @@ public final class OnCallPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        List<Roster> shown = name.isEmpty() ? ports.visible() : find(name).stream().toList();
+        Optional<Roster> shown = find(name);
         return shown.isEmpty() && !name.isEmpty()
                 ? unknown(name, uri)
-                : render.answer(page(shown, Map.of(), ""), uri, headers);
+                : render.answer(page(shown, Fields.of(uri), Map.of(), ""), uri, headers);
     }
 
     /// Creates an override, or ends the one that `delete` names.
@@ -134,21 +163,21 @@ public final class OnCallPage {
                     Stream.of("add", "remove", "startsAt", "endsAt", "comment")
                             .collect(Collectors.toMap(key -> key, fields::get));
             return render.answer(
-                    422,
-                    page(List.of(roster.get()), input, "Not saved: " + e.getMessage()),
-                    uri,
-                    headers);
+                    422, page(roster, fields, input, "Not saved: " + e.getMessage()), uri, headers);
         }
         return Rendering.redirect(uri, ScheduleView.link(schedule.name()));
     }
 
+    /// A time without an offset is in the schedule's location.
     private static Instant time(String text, Schedule schedule) {
-        String problem = "expected a time such as 2027-03-22T09:00";
+        String problem = "expected a time such as 2027-03-22T09:00Z";
         if (!text.matches("\\d{4}-.*")) {
             throw new IllegalArgumentException(problem);
         }
         try {
-            return LocalDateTime.parse(text).atZone(schedule.location()).toInstant();
+            return text.matches(".*T.*[Z+-].*")
+                    ? OffsetDateTime.parse(text).toInstant()
+                    : LocalDateTime.parse(text).atZone(schedule.location()).toInstant();
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException(problem, e);
         }
@@ -164,55 +193,69 @@ public final class OnCallPage {
         return render.error(404, SECTION, "No such schedule", name + " does not exist.", uri);
     }
 
-    private Page page(List<Roster> shown, Map<String, String> input, String error)
+    private Page page(Optional<Roster> only, Fields query, Map<String, String> input, String error)
             throws InterruptedException {
         Instant now = ports.loop().now();
-        List<ScheduleView> views =
-                shown.stream()
-                        .map(each -> ScheduleView.of(each, Caller.current().name(), now))
-                        .toList();
-        return Page.still(
-                "on-call",
-                SECTION,
-                SECTION,
+        String login = Caller.current().name();
+        String person = query.get("person");
+        List<Roster> rosters = only.map(List::of).orElseGet(ports::visible);
+        Paging.Cut<Roster> cut =
+                Paging.cut(
+                        rosters,
+                        Paging.page(query.get("page")),
+                        SCHEDULES_PER_PAGE,
+                        page ->
+                                Link.to("on-call")
+                                        .with("person", person)
+                                        .with("page", Integer.toString(page)));
+        boolean single = rosters.size() == 1;
+        var views = new ArrayList<ScheduleView>();
+        for (Roster each : cut.items()) {
+            views.add(
+                    ScheduleView.of(
+                            each,
+                            onLoop(() -> ports.calendars().problems(each)),
+                            login,
+                            now,
+                            single ? WEEKS_OF_ONE : WEEKS_OF_SEVERAL));
+        }
+        List<Heartbeats.Status> heartbeats =
+                only.isPresent() ? List.of() : onLoop(ports.heartbeats()::list);
+        var model =
                 new Model(
                         views,
-                        shown.size() == 1 ? details(shown.getFirst(), input, now) : null,
-                        error));
+                        cut.paging(),
+                        "schedules",
+                        only.isPresent(),
+                        single ? details(rosters.getFirst(), input, now) : null,
+                        only.isPresent() || rosters.isEmpty()
+                                ? null
+                                : PersonalShifts.of(rosters, person, login, now),
+                        Excerpt.of(HeartbeatRow.of(heartbeats, now, MAX_ITEMS + 1)),
+                        Excerpt.of(
+                                ChainView.of(
+                                        outbox,
+                                        only.map(each -> each.schedule().name()),
+                                        now,
+                                        MAX_ITEMS + 1)),
+                        error);
+        return Page.still("on-call", SECTION, SECTION, model);
     }
 
-    private Details details(Roster roster, Map<String, String> input, Instant now)
-            throws InterruptedException {
-        List<Shift> shifts = roster.shifts(now, now.plus(PERIOD));
+    private <T> T onLoop(Supplier<T> read) throws InterruptedException {
+        return LoopCalls.await(ports.loop(), () -> CompletableFuture.completedFuture(read.get()));
+    }
+
+    private static Details details(Roster roster, Map<String, String> input, Instant now) {
         return new Details(
-                LoopCalls.await(
-                        ports.loop(),
-                        () ->
-                                CompletableFuture.completedFuture(
-                                        ports.calendars().problems(roster))),
-                shifts.stream()
-                        .limit(MAX_SHIFTS)
-                        .map(each ->
-                                new Row(
-                                        "",
-                                        each.person(),
-                                        each.startsAt().equals(now)
-                                                ? "now"
-                                                : ScheduleView.text(each.startsAt(), roster),
-                                        each.endsAt().equals(now.plus(PERIOD))
-                                                ? "later"
-                                                : ScheduleView.text(each.endsAt(), roster),
-                                        each.source().name().toLowerCase(Locale.ROOT)))
-                        .toList(),
-                shifts.size() > MAX_SHIFTS,
                 roster.overrides().stream()
                         .filter(each -> each.isCurrent(now))
                         .map(each ->
-                                new Row(
+                                new OverrideRow(
                                         each.id(),
                                         effect(each),
-                                        ScheduleView.text(each.startsAt(), roster),
-                                        ScheduleView.text(each.endsAt(), roster),
+                                        Ago.of(each.startsAt(), now),
+                                        Ago.of(each.endsAt(), now),
                                         each.comment()
                                                 + (each.createdBy().isEmpty()
                                                         ? ""

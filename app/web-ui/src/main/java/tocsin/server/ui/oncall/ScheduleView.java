@@ -3,7 +3,9 @@ package tocsin.server.ui.oncall;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Schedule;
+import tocsin.oncall.internal.ScheduleProblem;
 import tocsin.oncall.internal.Shift;
+import tocsin.server.ui.page.Ago;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +14,12 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A schedule as its page shows it. Times are those of its location.
+/// A schedule as its page shows it.
 ///
 /// @param until empty if nothing changes within a year
 /// @param covers for each person who is on call tonight
@@ -29,19 +29,19 @@ record ScheduleView(
         String location,
         String fallback,
         String onCall,
-        String until,
+        Optional<Ago> until,
         String next,
         Night night,
-        List<Cover> covers) {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.ENGLISH);
+        List<Cover> covers,
+        List<ScheduleProblem> problems,
+        ShiftTimeline timeline) {
     private static final LocalTime EVENING = LocalTime.of(18, 0);
     private static final LocalTime MORNING = LocalTime.of(9, 0);
 
     /// Before this, "tonight" is the night that has begun.
     private static final LocalTime DAWN = LocalTime.of(6, 0);
 
-    record Night(LocalDateTime startsAt, LocalDateTime endsAt, String text) {}
+    record Night(Ago from, Ago to) {}
 
     /// The colleagues who can replace a person.
     record Cover(String person, boolean mine, List<String> colleagues) {}
@@ -49,7 +49,8 @@ record ScheduleView(
     /// Describes a schedule.
     ///
     /// @param user the name of the login, which may be a person's name or alias
-    static ScheduleView of(Roster roster, String user, Instant now) {
+    static ScheduleView of(
+            Roster roster, List<ScheduleProblem> problems, String user, Instant now, int weeks) {
         Schedule schedule = roster.schedule();
         ZoneId zone = schedule.location();
         LocalDateTime wall = LocalDateTime.ofInstant(now, zone);
@@ -81,18 +82,16 @@ record ScheduleView(
                 zone.getId().equals("Z") ? "UTC" : zone.getId(),
                 schedule.fallback(),
                 String.join(", ", roster.at(now).keySet()),
-                roster.until(now).map(at -> text(at, roster)).orElse(""),
+                roster.until(now).map(at -> Ago.of(at, now)),
                 String.join(", ", roster.next(now)),
-                new Night(evening, morning, text(from, roster) + " to " + text(to, roster)),
-                covers);
+                new Night(Ago.of(from, now), Ago.of(to, now)),
+                covers,
+                problems,
+                ShiftTimeline.of(roster, now, weeks));
     }
 
     /// The path of a schedule's page.
     static String link(String name) {
         return "on-call?schedule=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
-    }
-
-    static String text(Instant at, Roster roster) {
-        return TIME.format(at.atZone(roster.schedule().location()));
     }
 }

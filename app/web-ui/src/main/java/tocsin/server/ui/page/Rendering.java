@@ -50,7 +50,7 @@ public final class Rendering {
     private final Banner banner;
     private final TeamPicker picker;
     private final boolean hasRuleEditor;
-    private final BooleanSupplier hasSchedules;
+    private final BooleanSupplier hasOnCall;
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
@@ -64,14 +64,14 @@ public final class Rendering {
         this(assets, banner, picker, false, () -> false);
     }
 
-    /// Renders pages that may link to the rule editor and to the schedules.
+    /// Renders pages that may link to the rule editor and to the on-call page.
     public Rendering(
             Assets assets,
             Banner banner,
             TeamPicker picker,
             boolean hasRuleEditor,
-            BooleanSupplier hasSchedules) {
-        this.hasSchedules = hasSchedules;
+            BooleanSupplier hasOnCall) {
+        this.hasOnCall = hasOnCall;
         this.hasRuleEditor = hasRuleEditor;
         this.picker = picker;
         this.banner = banner;
@@ -260,10 +260,7 @@ public final class Rendering {
         Navigation navigation =
                 Navigation.of(page.section())
                         .without(hasRuleEditor ? Set.of() : Set.of(Navigation.RULE_EDITOR))
-                        .without(
-                                hasSchedules.getAsBoolean()
-                                        ? Set.of()
-                                        : Set.of(Navigation.ON_CALL));
+                        .without(hasOnCall.getAsBoolean() ? Set.of() : Set.of(Navigation.ON_CALL));
         String root = root(uri);
         return new Frame(
                 page.title(),

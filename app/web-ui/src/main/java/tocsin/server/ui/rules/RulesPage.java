@@ -10,8 +10,10 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
@@ -35,7 +37,9 @@ import tocsin.server.ui.page.Rendering.Page;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,6 +91,7 @@ public final class RulesPage {
             String error,
             String query,
             String graph,
+            String silenceHref,
             String window,
             String holdFor,
             String keepFiringFor,
@@ -255,6 +260,7 @@ public final class RulesPage {
                                 .with("threshold", alerting.isPresent() ? "1" : "")
                                 .toString()
                         : "",
+                alerting.map(each -> silenceLink(group.spec(), each)).orElse(""),
                 queries.windowOf(group.spec(), spec).orElse(""),
                 alerting.map(each -> length(each.holdFor())).orElse(""),
                 alerting.map(each -> length(each.keepFiringFor())).orElse(""),
@@ -275,6 +281,27 @@ public final class RulesPage {
                         .map(alert -> late(alert, now))
                         .toList(),
                 more(view.lateAlerts()));
+    }
+
+    /// The form of a silence for a rule's alerts from all sources. Its team and fixed labels tell
+    /// it from other rules of the same name.
+    private static String silenceLink(RuleGroupSpec group, RuleSpec.Alerting rule) {
+        var matchers = new ArrayList<>(List.of(Matcher.equal(Labels.ALERT_NAME, rule.name())));
+        var others = new HashSet<>(SourceGroups.sourceOf(group).toMap().keySet());
+        others.add(Labels.ALERT_NAME);
+        group.scope()
+                .ifPresent(scope -> {
+                    matchers.add(scope.matcher());
+                    others.add(scope.label());
+                });
+        Labels.of(rule.labels())
+                .without(others)
+                .forEachLabel((name, value) -> {
+                    if (!value.contains("{{")) {
+                        matchers.add(Matcher.equal(name, value));
+                    }
+                });
+        return Link.to("silences/new").with("filter", AlertQuery.text(matchers)).toString();
     }
 
     private static String more(List<?> alerts) {

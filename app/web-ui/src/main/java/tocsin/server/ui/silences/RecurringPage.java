@@ -38,12 +38,6 @@ import java.util.Optional;
 @Scoped(Scoping.CONFINED)
 public final class RecurringPage {
     private static final String SECTION = "Silences";
-    private static final String EXAMPLE =
-            """
-            - weekdays: ['monday:friday']
-              times: [{start_time: '02:00', end_time: '04:00'}]
-              location: 'UTC'
-            """;
 
     private final SilenceService service;
     private final SilenceEditor editor;
@@ -60,13 +54,16 @@ public final class RecurringPage {
 
     record Row(
             RecurringSilence silence,
+            Optional<WindowFields> window,
             String schedule,
             List<Occurrence> upcoming,
             boolean editable) {}
 
+    /// @param schedule YAML that replaces `window` unless it is blank
     record Form(
             String name,
             String filter,
+            WindowFields window,
             String schedule,
             String createdBy,
             String comment,
@@ -97,7 +94,8 @@ public final class RecurringPage {
     @GET
     @Path("new")
     public Response create(@Context UriInfo uri, @Context HttpHeaders headers) {
-        var form = new Form("", Fields.of(uri).get("filter"), EXAMPLE, "", "", false);
+        var form =
+                new Form("", Fields.of(uri).get("filter"), WindowFields.DEFAULT, "", "", "", false);
         return render.answer(formPage(form, ""), uri, headers);
     }
 
@@ -116,11 +114,13 @@ public final class RecurringPage {
             return render.error(
                     404, SECTION, "No such recurring silence", name + " does not exist.", uri);
         }
+        Optional<WindowFields> window = WindowFields.of(silence.schedule());
         var form =
                 new Form(
                         name,
                         AlertQuery.text(silence.matchers()),
-                        ScheduleSyntax.print(silence.schedule()),
+                        window.orElse(WindowFields.DEFAULT),
+                        window.isPresent() ? "" : ScheduleSyntax.print(silence.schedule()),
                         silence.createdBy(),
                         silence.comment(),
                         true);
@@ -140,6 +140,7 @@ public final class RecurringPage {
                 new Form(
                         fields.get("name"),
                         fields.get("filter"),
+                        schedule.isBlank() ? WindowFields.of(fields) : WindowFields.DEFAULT,
                         schedule,
                         fields.author(),
                         fields.get("comment"),
@@ -150,7 +151,9 @@ public final class RecurringPage {
                     new RecurringSilence(
                             form.name(),
                             editor.parser().apply(form.filter()),
-                            ScheduleSyntax.parse(schedule),
+                            schedule.isBlank()
+                                    ? form.window().schedule()
+                                    : ScheduleSyntax.parse(schedule),
                             form.createdBy(),
                             form.comment());
         } catch (IllegalArgumentException e) {
@@ -189,6 +192,7 @@ public final class RecurringPage {
         RecurringSilence silence = entry.definition();
         return new Row(
                 silence,
+                WindowFields.of(silence.schedule()),
                 ScheduleSyntax.print(silence.schedule()),
                 upcoming(silence, 1),
                 entry.status() == RecurringEntry.Status.API);

@@ -26,6 +26,11 @@ export function onShortcut(handler) {
   });
 }
 
+/** Puts the cursor where typing must begin, unless that opens an on-screen keyboard. */
+export function focusFirstEmpty(fields) {
+  if (!matchMedia("(pointer: coarse)").matches) fields.find((field) => !field.value)?.focus();
+}
+
 export function debounce(millis, action) {
   let timer;
   return () => {

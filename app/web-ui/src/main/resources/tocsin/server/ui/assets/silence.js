@@ -1,11 +1,11 @@
 // The silence form: keeps the duration and the end consistent, and previews the matching alerts.
 import { completeMatchers } from "./completion.js";
-import { all, debounce, on, one, root } from "./dom.js";
+import { all, debounce, focusFirstEmpty, on, one, root } from "./dom.js";
 import { Region } from "./live.js";
 import { parseDuration, timePicker } from "./time.js";
 
 const form = one("#silence");
-const { filter, starts, ends, duration } = form.elements;
+const { filter, starts, ends, duration, createdBy, comment } = form.elements;
 const preview = new Region(one("#preview"), () => new URL("silences/preview", root));
 const hasStarted = () => Date.parse(starts.value) < Date.now();
 
@@ -34,3 +34,4 @@ form.addEventListener("formdata", ({ formData }) => {
   if (duration.value.trim() && !hasStarted()) formData.delete("ends");
 });
 setDuration(ends.value ? "" : duration.value);
+focusFirstEmpty([filter, createdBy, comment]);

@@ -23,6 +23,23 @@ export function formatTime(date) {
   return `${wallClock(date).replace("T", " ")} ${zone}`;
 }
 
+/** The weekday, day, month and clock time in the selected zone. */
+export function dateParts(millis) {
+  const [weekday, day, month, , clock] = new Date(`${wallClock(new Date(millis))}Z`).toUTCString().split(/,? /);
+  return { weekday, day: Number(day), month, clock: clock?.slice(0, 5) };
+}
+
+/** For pages that name the zone once. A distant date keeps its year. */
+function formatShort(date) {
+  const { weekday, day, month, clock } = dateParts(date);
+  return Math.abs(date - Date.now()) > UNITS.y / 2 ? formatTime(date) : `${weekday} ${day} ${month} ${clock}`;
+}
+
+/** The start of the day that is some days after a time, in the selected zone. */
+export function midnight(millis, days) {
+  return new Date(millis)[isUtc() ? "setUTCHours" : "setHours"](24 * days, 0, 0, 0);
+}
+
 /** The milliseconds in a Prometheus duration, or NaN. */
 export function parseDuration(text) {
   if (!/^(\d+(ms|[smhdwy]))+$/.test(text)) return NaN;
@@ -59,13 +76,13 @@ export function localize(parent) {
     const date = new Date(time.dateTime);
     if (isNaN(date)) continue;
     time.title = formatTime(date);
-    if (/\d\d:\d\d/.test(time.textContent)) time.textContent = time.title;
+    if (/\d\d:\d\d/.test(time.textContent)) time.textContent = "short" in time.dataset ? formatShort(date) : time.title;
   }
 }
 
 /** Shows a picker in place of a field with an RFC 3339 time. The field keeps its exact value until the user picks another. */
-export function timePicker(field, onPick) {
-  const picker = element("input", { type: "datetime-local", step: 1, id: field.id, max: "9999-12-31T23:59:59" });
+export function timePicker(field, onPick, step = 1) {
+  const picker = element("input", { type: "datetime-local", step, id: field.id, required: field.required, max: "9999-12-31T23:59:59" });
   let shown = new Date(field.value);
   const draw = () => (picker.value = wallClock(shown));
   const store = () => (field.value = isNaN(shown) ? "" : shown.toISOString());

@@ -1,4 +1,4 @@
-package tocsin.config;
+package tocsin.config.internal;
 
 import tocsin.timeinterval.Range;
 
@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Parses calendar ranges such as `monday:friday`, `-3:-1` and `january:march`.
-final class CalendarRanges {
+public final class CalendarRanges {
     private static final List<String> DAYS =
             List.of("sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday");
     private static final List<String> MONTHS =
@@ -44,7 +44,7 @@ final class CalendarRanges {
         };
     }
 
-    static Range weekdays(String text) {
+    public static Range weekdays(String text) {
         Range range = range(text.toLowerCase(Locale.ROOT), CalendarRanges::weekday);
         check(range.begin() <= range.end(), "start day cannot be before end day");
         return range;
@@ -56,7 +56,7 @@ final class CalendarRanges {
         return day;
     }
 
-    static Range months(String text) {
+    public static Range months(String text) {
         Range range = range(text.toLowerCase(Locale.ROOT), CalendarRanges::month);
         check(
                 range.begin() <= range.end(),
@@ -69,7 +69,7 @@ final class CalendarRanges {
         return month > 0 ? month : number(text, text + " is not a valid month");
     }
 
-    static Range years(String text) {
+    public static Range years(String text) {
         Range range = range(text, part -> number(part, part + " is not a valid year"));
         check(
                 range.begin() <= range.end(),
@@ -77,7 +77,7 @@ final class CalendarRanges {
         return range;
     }
 
-    static Range daysOfMonth(String text) {
+    public static Range daysOfMonth(String text) {
         Range range = range(text, part -> number(part, part + " is not a valid day of the month"));
         for (int day : new int[] {range.begin(), range.end()}) {
             check(
@@ -95,7 +95,7 @@ final class CalendarRanges {
         return range;
     }
 
-    static Range times(String start, String end) {
+    public static Range times(String start, String end) {
         var range = new Range(minute(start), minute(end));
         check(
                 range.begin() < range.end(),
