@@ -29,6 +29,10 @@ public record ApiDescription(ObjectNode document) {
                 .document
                 .path("tags")
                 .forEach(tag -> description.include(tag.path("name").asText()));
+        description
+                .document
+                .findValues("content")
+                .forEach(content -> content.forEachEntry(ApiDescription::addSchema));
         return description;
     }
 
@@ -99,6 +103,17 @@ public record ApiDescription(ObjectNode document) {
             ObjectNode responses = node.withObjectProperty("responses");
             responses.putObject("401").put("$ref", "#/components/responses/Unauthorized");
             responses.putObject("403").put("$ref", "#/components/responses/Forbidden");
+        }
+    }
+
+    /// A body may omit its schema, but generators of clients need one.
+    private static void addSchema(String mediaType, JsonNode body) {
+        if (mediaType.contains("/") && body instanceof ObjectNode object && !body.has("schema")) {
+            ObjectNode schema = object.putObject("schema");
+            schema.put("type", mediaType.endsWith("json") ? "object" : "string");
+            if (mediaType.matches(".*(protobuf|zip)")) {
+                schema.put("format", "binary");
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 # The root of the OpenAPI description. The paths and components of each tag are in TAG.yml.
 # ApiDescription adds each operation's tag, id, path parameters and the responses 401 and 403.
+# A body without a schema gets that of its media type.
 #
 #   x-role            the required role, or none. Default: viewer for GET and HEAD, otherwise editor
 #   x-example-status  the status of the example request, if it fails on a member with default settings
@@ -25,7 +26,7 @@ components:
     session: {type: apiKey, in: cookie, name: tocsin_session}
   responses:
     Unauthorized: {description: The credentials are missing or wrong, content: {text/plain: {}}}
-    Forbidden: {description: "The user lacks the role, or the request came from another site"}
+    Forbidden: {description: "The user lacks the role, or the request came from another site", content: {text/plain: {}, text/html: {}, application/json: {schema: {}}}}
     Page: {description: A page, content: {text/html: {}}}
     Redirect: {description: A redirect to the next page}
   schemas:

@@ -3,13 +3,13 @@ paths:
     get: {summary: Check liveness, responses: {"200": {description: OK, content: {text/plain: {}}}}}
     head: {summary: Check liveness, responses: {"200": {description: OK}}}
   /-/ready:
-    get: {summary: Check readiness, responses: {"200": {description: OK, content: {text/plain: {}}}, "503": {description: The member is not ready}}}
+    get: {summary: Check readiness, responses: {"200": {description: OK, content: {text/plain: {}}}, "503": {description: The member is not ready, content: {text/plain: {}}}}}
     head: {summary: Check readiness, responses: {"200": {description: OK}, "503": {description: The member is not ready}}}
   /-/reload:
     post:
       summary: Reload the configuration
       x-role: admin
-      responses: {"200": {description: OK}, "500": {description: The configuration is invalid; the previous one stays active}}
+      responses: {"200": {description: OK}, "500": {description: The configuration is invalid; the previous one stays active, content: {text/plain: {}}}}
   /metrics:
     get: {summary: Get the member's metrics, responses: {"200": {description: OK, content: {text/plain: {}, application/openmetrics-text: {}}}}}
   /api/openapi.json:

@@ -564,7 +564,7 @@ paths:
             example: {from: "2026-01-01T00:00:00Z", to: "2026-01-01T00:00:10Z", compare: true}
       responses:
         "202": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
-        "429": {description: Too many replays are waiting}
+        "429": {description: Too many replays are waiting, content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
     get:
       summary: List replays
@@ -591,7 +591,7 @@ paths:
       summary: Get a replay's report as a page
       responses:
         "200": {$ref: "#/components/responses/Page"}
-        "409": {description: The replay has not finished}
+        "409": {description: "The replay is waiting or running, has failed or was cancelled", content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/shadow:
     get:
@@ -637,7 +637,7 @@ paths:
         content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {payload: {type: string}}}, example: {payload: "{}"}}}
       responses:
         "200": {description: Accepted. The result is sent to Slack}
-        "401": {description: The signature or timestamp is invalid}
+        "401": {description: The signature or timestamp is invalid, content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/twilio:
     post:
@@ -650,7 +650,7 @@ paths:
         content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {CallSid: {type: string}, Digits: {type: string}, From: {type: string}, Body: {type: string}}}, example: {CallSid: CA1, Digits: "1"}}}
       responses:
         "200": {description: TwiML with the response for the person, content: {text/xml: {}}}
-        "401": {description: The signature is invalid}
+        "401": {description: The signature is invalid, content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/backup:
     post:
@@ -659,14 +659,15 @@ paths:
       parameters: [{name: samples, in: query, description: Include samples, schema: {type: boolean}}]
       responses:
         "200": {description: OK, content: {application/zip: {}}}
-        "409": {description: Another backup is in progress}
+        "409": {description: Another backup is in progress, content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
 components:
   responses:
     TocsinError:
       description: "400 or 422 for invalid input, 404 for an unknown object, 503 under overload"
-      content: {application/json: {schema: {type: object, required: [error], properties: {error: {type: string}}}}, text/plain: {}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}, text/plain: {}}
   schemas:
+    Refusal: {type: object, required: [error], properties: {error: {type: string}}}
     ConfigVersions:
       type: object
       required: [versions]

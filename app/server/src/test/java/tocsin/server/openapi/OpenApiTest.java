@@ -19,11 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import tocsin.server.fixture.Scripts;
+
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /// Compares the OpenAPI description with a member's responses.
 @Tag("long")
@@ -103,6 +108,7 @@ class OpenApiTest {
             assertThat(response.statusCode())
                     .as("x-role of %s", operation)
                     .isEqualTo(role.equals("none") ? 401 : 403);
+            check(operation, response);
         }
     }
 
@@ -132,6 +138,35 @@ class OpenApiTest {
         assertThat(member.send(ADMIN, "GET", "/api/docs", "", "").body())
                 .contains(operations().stream().map(Operation::id).toList())
                 .contains("silenceID: string");
+    }
+
+    @Test
+    void aReplayWithoutAReportGetsTheDescribedResponse() throws Exception {
+        String body = "{\"from\": \"%s\"}".formatted(Instant.now().minus(Duration.ofDays(30)));
+        String replay =
+                "/api/tocsin/v1/replay/"
+                        + member.post("/api/tocsin/v1/replay", body).required("id").asText();
+        member.send(ADMIN, "DELETE", replay, "", "");
+
+        var response = member.send(ADMIN, "GET", replay + "/report.html", "", "");
+
+        assertThat(response.statusCode()).isEqualTo(409);
+        check(
+                operations().stream()
+                        .filter(each ->
+                                each.path().equals("/api/tocsin/v1/replay/{id}/report.html"))
+                        .findFirst()
+                        .orElseThrow(),
+                response);
+    }
+
+    @Test
+    void aGeneratedClientCreatesReadsAndExpiresASilence(@TempDir Path folder) throws Exception {
+        Scripts.run(
+                folder,
+                Map.of("TOCSIN_TOKEN", "editor-0123456789"),
+                "api-client",
+                member.address().toString());
     }
 
     @Test
