@@ -535,4 +535,31 @@ class MimirClientsTest {
             assertThat(client.yaml(GROUPS).findValuesAsText("name")).containsExactly("added");
         }
     }
+
+    @Test
+    void lokisTenantIsTheDefaultOneUntilATenantOfThatNameStoresSomething() throws Throwable {
+        Client loki = cluster.member(0, "root").of("fake").with("Content-Type", "application/json");
+        String alert =
+                "[{\"labels\": {\"alertname\": \"FromLoki\", \"tenant\": \"own\"}, \"endsAt\":"
+                        + " \"2020-01-01T00:00:00Z\"}]";
+        expect(200, loki.post("/api/v2/alerts", alert));
+        expect(403, cluster.as("shop").of("fake").get("/api/v2/alerts"));
+
+        expect(201, cluster.member(0, "fake").post(CONFIG, routes("fake")));
+        expect(400, loki.post("/api/v2/alerts", alert));
+        expect(200, loki.delete(CONFIG));
+        // Its earlier versions are still stored.
+        expect(400, loki.post("/api/v2/alerts", alert));
+    }
+
+    @Test
+    void anUploadWithAVariableIsRefused() throws Exception {
+        var response =
+                cluster.as("shop")
+                        .post(
+                                GROUPS + "/variables",
+                                "{name: g, rules: [{alert: A, expr: 'up{job=\"%{PATH}\"}'}]}");
+        expect(400, response);
+        assertThat(response.body()).contains("%{PATH} is expanded only");
+    }
 }

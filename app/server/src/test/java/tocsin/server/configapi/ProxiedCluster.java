@@ -122,6 +122,7 @@ final class ProxiedCluster implements AutoCloseable {
                 """
                 bearer_tokens:
                   root: {token: root-0123456789abcdef, role: admin}
+                  fake: {token: fake-0123456789abcdef, role: admin, scope: {tenant: [fake]}}
                   shop: {token: shop-0123456789abcdef, role: admin, scope: {tenant: [shop]}}
                   bank: {token: bank-0123456789abcdef, role: admin, scope: {tenant: [bank]}}
                   both: {token: both-0123456789abcdef, role: editor, scope: {tenant: [shop, bank]}}
