@@ -6,7 +6,10 @@ import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Receives rule results: the embedded store or remote write.
 public interface SampleSink {
@@ -15,6 +18,14 @@ public interface SampleSink {
     ///
     /// @return the samples that were refused, each with its reason; the rest is stored
     List<Refused> append(List<Sample> samples);
+
+    /// Appends the results of several rules, which a remote storage accepts or rejects separately.
+    /// Blocks like [#append].
+    ///
+    /// @return a receipt for each
+    default List<Receipt> appendEach(List<List<Sample>> results) {
+        return results.stream().map(each -> Receipt.of(append(each))).toList();
+    }
 
     /// Corrects the results of a past evaluation. Each sample is stored at its timestamp, in place
     /// of any that is there; a stale marker withdraws a result. Blocks like [#append]. A sink that
@@ -47,6 +58,21 @@ public interface SampleSink {
         /// A float sample.
         public Sample(Labels labels, long timestampMillis, double value) {
             this(labels, timestampMillis, value, null);
+        }
+    }
+
+    /// What becomes of appended samples.
+    ///
+    /// @param refused those that were refused at once
+    /// @param settled completes when the storage has accepted or rejected the others
+    /// @param problem why it has rejected some, or why they are still queued; does not block
+    record Receipt(
+            List<Refused> refused,
+            CompletableFuture<Void> settled,
+            Supplier<Optional<String>> problem) {
+        /// The receipt of a sink without a queue.
+        public static Receipt of(List<Refused> refused) {
+            return new Receipt(refused, CompletableFuture.completedFuture(null), Optional::empty);
         }
     }
 

@@ -24,10 +24,13 @@ sealed interface Delivery {
     /// The target is overloaded or unreachable.
     ///
     /// @param asked its `Retry-After`, or zero
-    record TryLater(Duration asked, String cause) implements Delivery {}
+    /// @param throttled whether the status was 429, which a smaller request may avoid
+    record TryLater(Duration asked, String cause, boolean throttled) implements Delivery {}
 
     /// The target rejected the request permanently.
-    record Refused(String cause) implements Delivery {}
+    ///
+    /// @param tooLarge whether the status was 413
+    record Refused(String cause, boolean tooLarge) implements Delivery {}
 
     /// Posts a message and waits for the response.
     static Delivery attempt(Transport transport, RemoteWriteSettings to, byte[] message) {
@@ -40,10 +43,10 @@ sealed interface Delivery {
             }
             String cause = server + ": " + RemoteErrors.describe(status, answer.body());
             return status / 100 == 5 || status == 429
-                    ? new TryLater(asked(answer.retryAfter()), cause)
-                    : new Refused(cause);
+                    ? new TryLater(asked(answer.retryAfter()), cause, status == 429)
+                    : new Refused(cause, status == 413);
         } catch (IOException | RuntimeException e) {
-            return new TryLater(Duration.ZERO, server + ": " + RemoteErrors.describe(e));
+            return new TryLater(Duration.ZERO, server + ": " + RemoteErrors.describe(e), false);
         }
     }
 

@@ -54,6 +54,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private volatile long oldestMessage;
 
     private final WriteQueue queue;
+    private final Receipts receipts = new Receipts();
     private Sharding sharding;
     private final Set<String> described = new LinkedHashSet<>();
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
@@ -153,53 +154,70 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
 
     @Override
     public List<Refused> append(List<Sample> samples) {
-        return offer(samples).join();
+        return appendEach(List.of(samples)).getFirst().refused();
     }
 
-    /// Completes when all samples are logged or rejected. May be called from any thread.
-    CompletableFuture<List<Refused>> offer(List<Sample> samples) {
-        var answer = new CompletableFuture<List<Refused>>();
-        loop.execute(() -> encode(samples, queue.current(), answer));
+    @Override
+    public List<Receipt> appendEach(List<List<Sample>> results) {
+        return offer(results).join();
+    }
+
+    /// Completes when all samples are logged or refused. May be called from any thread.
+    CompletableFuture<List<Receipt>> offer(List<List<Sample>> results) {
+        var answer = new CompletableFuture<List<Receipt>>();
+        loop.execute(() -> encode(results, queue.current(), answer));
         return answer;
     }
 
     /// Encoding is slow, so it runs off the loop.
     private void encode(
-            List<Sample> samples, Epoch epoch, CompletableFuture<List<Refused>> answer) {
+            List<List<Sample>> results, Epoch epoch, CompletableFuture<List<Receipt>> answer) {
         io.execute(() -> {
             try {
-                List<Part> parts = parts(samples, epoch.shards());
-                loop.execute(() -> enqueue(samples, epoch, parts, answer));
+                List<List<Part>> parts =
+                        results.stream().map(samples -> parts(samples, epoch.shards())).toList();
+                loop.execute(() -> enqueue(results, epoch, parts, answer));
             } catch (RuntimeException e) {
                 answer.completeExceptionally(e);
             }
         });
     }
 
+    /// Logs all messages with one write, so that they are also sent together.
     private void enqueue(
-            List<Sample> samples,
+            List<List<Sample>> results,
             Epoch epoch,
-            List<Part> parts,
-            CompletableFuture<List<Refused>> answer) {
+            List<List<Part>> parts,
+            CompletableFuture<List<Receipt>> answer) {
         if (!epoch.equals(queue.current())) {
-            encode(samples, queue.current(), answer);
+            encode(results, queue.current(), answer);
             return;
         }
-        note(samples);
-        var refused = CompletableFuture.<List<Refused>>completedFuture(new ArrayList<>());
-        for (Part part : parts) {
-            var problem = new CompletableFuture<String>();
-            enqueue(epoch, part, problem);
-            refused = refused.thenCombine(problem, (all, why) -> with(all, part, why));
+        results.forEach(this::note);
+        var messages = new ArrayList<Queued>();
+        var issued = new ArrayList<Receipt>();
+        parts.forEach(ofResult -> issued.add(admit(epoch, ofResult, messages)));
+        if (messages.isEmpty()) {
+            answer.complete(issued);
+            return;
         }
-        var _ = refused.thenAccept(answer::complete);
+        queueChanged();
+        log.append(
+                messages.stream().map(Queued::toRecord).toList(),
+                failure ->
+                        loop.execute(() -> {
+                            logged(epoch, messages, failure);
+                            answer.complete(failure == null ? issued : notLogged(results, failure));
+                        }));
     }
 
-    private static List<Refused> with(List<Refused> all, Part part, String problem) {
-        if (!problem.isEmpty()) {
-            part.samples().forEach(each -> all.add(new Refused(each, Reason.LIMIT, problem)));
-        }
-        return all;
+    private static List<Receipt> notLogged(List<List<Sample>> results, Exception failure) {
+        String problem = "writing the remote-write queue failed: " + failure;
+        return results.stream().map(samples -> Receipt.of(refusals(samples, problem))).toList();
+    }
+
+    private static List<Refused> refusals(List<Sample> samples, String problem) {
+        return samples.stream().map(each -> new Refused(each, Reason.LIMIT, problem)).toList();
     }
 
     /// The samples of a series are in one shard, and stay in order there.
@@ -226,38 +244,39 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         return parts;
     }
 
-    private void enqueue(Epoch epoch, Part part, CompletableFuture<String> answer) {
-        int samples = part.samples().size();
-        if (closed || queue.pending() + samples > capacity()) {
-            metrics.dropped().inc(samples);
-            answer.complete(
-                    closed
-                            ? "remote write is closed"
-                            : queue.pending() + " samples wait to be sent, at most " + capacity());
-            return;
+    /// Adds the parts of one result to `messages`, as far as the queue has room.
+    private Receipt admit(Epoch epoch, List<Part> parts, List<Queued> messages) {
+        int first = messages.size();
+        var refused = new ArrayList<Refused>();
+        for (Part part : parts) {
+            int samples = part.samples().size();
+            if (closed || queue.pending() + samples > capacity()) {
+                metrics.dropped().inc(samples);
+                String problem =
+                        closed
+                                ? "remote write is closed"
+                                : queue.pending()
+                                        + " samples wait to be sent, at most "
+                                        + capacity();
+                refused.addAll(refusals(part.samples(), problem));
+            } else {
+                messages.add(
+                        queue.expect(epoch, part.shard(), samples, part.newest(), part.message()));
+                sharding.arrived(samples);
+            }
         }
-        Queued queued = queue.expect(epoch, part.shard(), samples, part.newest(), part.message());
-        sharding.arrived(samples);
-        queueChanged();
-        log.append(
-                queued.toRecord(),
-                failure -> loop.execute(() -> logged(epoch, queued, failure, answer)));
+        return receipts.issue(refused, messages.subList(first, messages.size()));
     }
 
-    private void logged(
-            Epoch epoch,
-            Queued queued,
-            @Nullable Exception failure,
-            CompletableFuture<String> answer) {
-        if (failure != null) {
-            queue.lost(epoch, queued);
+    private void logged(Epoch epoch, List<Queued> messages, @Nullable Exception failure) {
+        if (failure == null) {
+            messages.forEach(each -> queue.safe(epoch, each));
+            send();
+        } else {
+            messages.forEach(each -> queue.lost(epoch, each));
+            messages.forEach(receipts::done);
             queueChanged();
-            answer.complete("writing the remote-write queue failed: " + failure);
-            return;
         }
-        queue.safe(epoch, queued);
-        answer.complete("");
-        send();
     }
 
     private void queueChanged() {
@@ -316,10 +335,10 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     }
 
     private void send(Lane lane) {
-        List<Queued> next = lane.begin(settings.samplesPerMessage());
+        Lane.Request next = lane.begin(settings.samplesPerMessage());
         long began = loop.monotonicNanos();
         io.execute(() -> {
-            byte[] message = WriteMessage.joined(next.stream().map(Queued::message).toList());
+            byte[] message = next.body();
             Delivery delivery = Delivery.attempt(transport, settings, message);
             loop.execute(() -> {
                 Duration took = Duration.ofNanos(loop.monotonicNanos() - began);
@@ -330,8 +349,10 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         });
     }
 
-    private void delivered(Lane lane, List<Queued> messages, Delivery delivery, Duration took) {
-        int samples = messages.stream().mapToInt(Queued::samples).sum();
+    private void delivered(Lane lane, Lane.Request request, Delivery delivery, Duration took) {
+        List<Queued> messages = request.messages();
+        int samples = request.samples();
+        receipts.answered(delivery);
         switch (delivery) {
             case Delivery.Taken() -> {
                 logRecovery();
@@ -341,29 +362,35 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                 if (newest > metrics.newestSent().get() * 1000) {
                     metrics.newestSent().set(newest / 1000.0);
                 }
-                done(lane, messages);
+                done(lane, request);
             }
-            case Delivery.Refused(String cause) when messages.size() > 1 -> {
+            case Delivery.Refused refused when refused.tooLarge() && samples > 1 -> {
+                lane.halve(request);
+                lane.resume();
+                send();
+            }
+            case Delivery.Refused(String cause, _) when messages.size() > 1 -> {
                 LOG.atDebug()
                         .addKeyValue("err", cause)
                         .log("Remote write batch rejected; retrying its messages individually");
-                lane.apart(messages);
+                lane.apart(request);
                 send();
             }
-            case Delivery.Refused(String cause) -> {
+            case Delivery.Refused(String cause, _) -> {
+                receipts.rejected(messages.getFirst(), cause);
                 metrics.failed().inc(samples);
                 LOG.atError()
                         .addKeyValue("target", settings.name())
                         .addKeyValue("samples", samples)
                         .addKeyValue("err", cause)
                         .log("Remote write target rejected samples; dropping them");
-                done(lane, messages);
+                done(lane, request);
             }
-            case Delivery.TryLater(Duration asked, String cause) -> {
+            case Delivery.TryLater failure -> {
                 metrics.retried().inc(samples);
-                logFailure(cause);
+                logFailure(failure.cause());
                 loop.after(
-                        lane.fail(asked),
+                        lane.fail(request, failure),
                         () -> {
                             lane.resume();
                             send();
@@ -393,10 +420,11 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         }
     }
 
-    private void done(Lane lane, List<Queued> messages) {
-        lane.done(messages);
+    private void done(Lane lane, Lane.Request request) {
+        List<Queued> messages = lane.done(request);
         queue.done(messages);
         queueChanged();
+        messages.forEach(receipts::done);
         log.append(Queued.done(messages), _ -> {});
         if (log.isWorthCompacting()) {
             log.compact(queue.all().stream().map(Queued::toRecord).toList());

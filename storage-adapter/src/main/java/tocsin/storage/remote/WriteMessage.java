@@ -5,10 +5,13 @@ import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.ingest.HistogramOut;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
@@ -41,9 +44,30 @@ final class WriteMessage {
 
     /// Merges compressed messages. Concatenating protobuf messages appends their repeated fields.
     static byte[] joined(List<byte[]> messages) {
-        if (messages.size() == 1) {
-            return messages.getFirst();
+        return messages.size() == 1
+                ? messages.getFirst()
+                : SeriesProto.compress(uncompressed(messages));
+    }
+
+    /// Some samples of a message from [#of], which has one field for each.
+    static byte[] slice(byte[] message, int from, int samples) {
+        var in = new ProtoIn(uncompressed(List.of(message)));
+        int start = skipFields(in, from);
+        return SeriesProto.compress(Arrays.copyOfRange(in.bytes(), start, skipFields(in, samples)));
+    }
+
+    private static int skipFields(ProtoIn in, int fields) {
+        try {
+            for (int i = 0; i < fields && in.next(); i++) {
+                in.skip();
+            }
+            return in.position();
+        } catch (CorruptDataException e) {
+            throw new IllegalArgumentException("not a remote-write message", e);
         }
+    }
+
+    private static byte[] uncompressed(List<byte[]> messages) {
         var snappy = new SnappyJavaDecompressor();
         int length = 0;
         for (byte[] each : messages) {
@@ -54,7 +78,7 @@ final class WriteMessage {
         for (byte[] each : messages) {
             at += snappy.decompress(each, 0, each.length, all, at, length - at);
         }
-        return SeriesProto.compress(all);
+        return all;
     }
 
     private static ProtoOut series(Sample sample, Labels external) {

@@ -7,10 +7,13 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.rules.SampleSink.Receipt;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.ingest.IngestMetrics;
@@ -59,18 +62,22 @@ class RemoteWriteSinkTest {
     }
 
     private RemoteWriteSink sink(int mostPending) {
+        return sink(mostPending, 2, this::post);
+    }
+
+    private RemoteWriteSink sink(int mostPending, int perRequest, Transport transport) {
         var settings =
                 new RemoteWriteSettings(
                         "there",
                         URI.create("http://there:9090/api/v1/write"),
                         () -> Labels.of("cluster", "x"),
                         Duration.ofSeconds(30),
-                        2,
+                        perRequest,
                         1,
                         50,
                         mostPending);
         var metrics = new RemoteWriteMetrics(new PrometheusRegistry());
-        return RemoteWriteSink.start(settings, disk, loop, Runnable::run, this::post, metrics);
+        return RemoteWriteSink.start(settings, disk, loop, Runnable::run, transport, metrics);
     }
 
     private List<Refused> append(RemoteWriteSink sink, int samples) {
@@ -78,9 +85,9 @@ class RemoteWriteSinkTest {
         for (int i = 0; i < samples; i++) {
             batch.add(new Sample(Labels.of("__name__", "r", "n", "" + i), 1000, i));
         }
-        var answer = sink.offer(batch);
+        var answer = sink.offer(List.of(batch));
         loop.settle();
-        return answer.join();
+        return answer.join().getFirst().refused();
     }
 
     @Test
@@ -197,5 +204,40 @@ class RemoteWriteSinkTest {
         loop.advance(Duration.ofSeconds(50));
         assertThat(sent).hasSize(2);
         assertThat(messages).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {413, 429})
+    void aRequestAboveTheBurstSizeIsSplit(int status) throws Exception {
+        Transport limited =
+                (target, headers, body, timeout) ->
+                        unpacked(body).length > 1_000
+                                ? new Answer(status, "", "", new byte[0])
+                                : post(target, headers, body, timeout);
+        append(sink(1_000, 2_000, limited), 500);
+        loop.advance(Duration.ofSeconds(20));
+
+        assertThat(stored()).hasSize(500);
+        assertThat(
+                        new String(unpacked(WriteMessage.joined(messages)), StandardCharsets.UTF_8)
+                                .split("cluster", -1))
+                .as("no sample is sent twice")
+                .hasSize(501);
+    }
+
+    @Test
+    void aReceiptHasTheProblemOfItsOwnResult() {
+        statuses.addAll(List.of(503, 400, 204, 400));
+        List<Sample> one = List.of(new Sample(Labels.of("__name__", "r"), 1000, 1));
+        var answer = sink(100).offer(List.of(one, one));
+        loop.settle();
+        List<Receipt> receipts = answer.join();
+        assertThat(receipts.getFirst().settled()).isNotDone();
+        assertThat(receipts.getFirst().problem().get().orElseThrow()).contains("queued", "503");
+
+        loop.advance(Duration.ofSeconds(1));
+        assertThat(receipts).allMatch(receipt -> receipt.settled().isDone());
+        assertThat(receipts.getFirst().problem().get()).isEmpty();
+        assertThat(receipts.getLast().problem().get().orElseThrow()).contains("rejected", "400");
     }
 }

@@ -152,7 +152,8 @@ class ShardsTest {
         for (int i = 0; i < series; i++) {
             samples.add(new Sample(Labels.of("n", "s" + i), at, 1));
         }
-        CompletableFuture<List<Refused>> answer = sink.offer(samples);
+        CompletableFuture<List<Refused>> answer =
+                sink.offer(List.of(samples)).thenApply(all -> all.getFirst().refused());
         settle();
         if (!latency.isZero()) {
             run(latency.plusMillis(100));

@@ -148,6 +148,11 @@ final class OutgoingResults {
         }
 
         @Override
+        public List<Receipt> appendEach(List<List<Sample>> results) {
+            return withoutTenant.appendEach(results);
+        }
+
+        @Override
         public boolean isShared() {
             return true;
         }
@@ -178,18 +183,26 @@ final class OutgoingResults {
 
         @Override
         public List<Refused> append(List<Sample> samples) {
+            return appendEach(List.of(samples)).getFirst().refused();
+        }
+
+        @Override
+        public List<Receipt> appendEach(List<List<Sample>> results) {
             try {
                 RemoteWriteSink queue = all.queues.get(team);
-                return (queue == null ? all.open(team) : queue).append(samples);
+                return (queue == null ? all.open(team) : queue).appendEach(results);
             } catch (StartException | IOException e) {
-                return samples.stream()
-                        .map(each ->
-                                new Refused(
-                                        each,
-                                        SampleSink.Reason.LIMIT,
-                                        String.valueOf(e.getMessage())))
+                return results.stream()
+                        .map(samples -> refusal(samples, String.valueOf(e.getMessage())))
                         .toList();
             }
+        }
+
+        private static Receipt refusal(List<Sample> samples, String cause) {
+            return Receipt.of(
+                    samples.stream()
+                            .map(each -> new Refused(each, SampleSink.Reason.LIMIT, cause))
+                            .toList());
         }
 
         @Override

@@ -15,6 +15,11 @@ public record UnlabelledSink(SampleSink tenant, String label) implements SampleS
     }
 
     @Override
+    public List<Receipt> appendEach(List<List<Sample>> results) {
+        return tenant.appendEach(results.stream().map(this::unlabelled).toList());
+    }
+
+    @Override
     public List<Refused> replace(List<Sample> samples) {
         return tenant.replace(unlabelled(samples));
     }
