@@ -1,6 +1,7 @@
 package tocsin.config;
 
 import tocsin.alertmanagers.Alerting;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
@@ -236,6 +237,7 @@ public final class TocsinFile {
     private static Evaluation evaluation(Fields fields, Path folder) {
         var _ = PerSource.read(fields, folder);
         var _ = SourceTimeout.read(fields);
+        var _ = CatchUpWait.read(fields);
         Evaluation defaults = Read.DEFAULTS.evaluation();
         Duration interval = fields.duration("interval").orElse(defaults.interval());
         if (!interval.isPositive()) {

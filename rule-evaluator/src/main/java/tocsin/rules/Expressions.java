@@ -3,6 +3,7 @@ package tocsin.rules;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.ArrivalListener;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -16,6 +17,11 @@ public interface Expressions {
     /// A cheap expression that only a working storage can evaluate.
     default Expression probe() {
         return compile("tocsin:storage_probe");
+    }
+
+    /// The longest that groups wait after an outage of their storage, for its senders to catch up.
+    default Duration catchUpWait() {
+        return Duration.ZERO;
     }
 
     /// The rules of one group, which share an evaluation time.

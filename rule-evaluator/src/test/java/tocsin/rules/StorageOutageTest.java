@@ -3,6 +3,8 @@ package tocsin.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 
@@ -61,5 +63,101 @@ class StorageOutageTest {
         world.failures.clear();
         pass(60);
         assertThat(recorded()).hasSize(4);
+    }
+
+    /// The storage returns without the samples of the outage.
+    private void outage(int seconds) {
+        world.catchUpWait = Duration.ofSeconds(90);
+        world.storageIsDown = true;
+        pass(seconds);
+        world.storageIsDown = false;
+        world.nothing("load");
+    }
+
+    private void assertCaughtUp(int points) {
+        assertThat(recorded().stream().distinct()).hasSize(points).isSorted();
+        assertThat(world.written).noneMatch(sample -> Double.isNaN(sample.value()));
+        assertThat(world.alerts).noneMatch(alert -> alert.isResolved(alert.updatedAt()));
+        assertThat(world.groups().getFirst().rules()).allMatch(rule -> rule.lastError().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "restart", "reload"})
+    void theCatchUpWaitsForTheSenders(String meanwhile) {
+        outage(600);
+        pass(15);
+        switch (meanwhile) {
+            case "restart" -> {
+                world.restart();
+                world.run(RULES);
+            }
+            case "reload" -> world.run(RULES.replace("name: g", "name: g, limit: 9"));
+            default -> {}
+        }
+        pass(70);
+        assertThat(world.groups().getFirst().rules())
+                .allMatch(rule -> rule.lastError().contains("catch_up_wait"));
+        assertThat(world.alerts.getLast().endsAt()).isAfter(world.loop.now().plusSeconds(60));
+
+        world.result("load", NODE, 1);
+        pass(35);
+        assertCaughtUp(26);
+    }
+
+    @Test
+    void aShortOutageHasAShortWait() {
+        outage(30);
+        world.catchUpWait = Duration.ofHours(1);
+        pass(30);
+        world.result("load", NODE, 1);
+        pass(60);
+        assertCaughtUp(6);
+    }
+
+    @Test
+    void slowFailuresDoNotThinOutTheCatchUp() {
+        world.pace = Duration.ofSeconds(18);
+        world.slow = true;
+        outage(600);
+        world.slow = false;
+        world.result("load", NODE, 1);
+        pass(120);
+        assertCaughtUp(26);
+    }
+
+    @Test
+    void anOutageWithinOneEvaluationIsCaughtUp() {
+        world.catchUpWait = Duration.ofSeconds(90);
+        world.delays.addAll(List.of(Duration.ofMinutes(2), Duration.ofMinutes(2)));
+        world.failingQueries = 2;
+        pass(150);
+        world.nothing("load");
+        pass(50);
+        world.result("load", NODE, 1);
+        pass(70);
+        assertCaughtUp(11);
+    }
+
+    @Test
+    void anOutageEndsAlthoughTheProbeIsAlwaysRefused() {
+        world.failures.put("tocsin:storage_probe", "403");
+        outage(60);
+        world.result("load", NODE, 1);
+        pass(120);
+        assertCaughtUp(8);
+    }
+
+    @Test
+    void aGroupCatchesUpAfterTheGroupThatRecordsItsInput() {
+        world.run(
+                "groups: [{name: g, rules: [{record: copy, expr: load}]}, {name: h, interval: 5s,"
+                        + " rules: [{alert: A, expr: copy}]}]");
+        pass(60);
+        outage(30);
+        world.evaluated.clear();
+        pass(120);
+
+        assertThat(world.evaluated.getFirst()).startsWith("load");
+        assertThat(world.evaluated).contains("copy 0");
     }
 }

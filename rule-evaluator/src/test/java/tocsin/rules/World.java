@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.function.Function;
 
 /// A rule engine in virtual time, over expressions whose results a test sets by hand. A restart
 /// keeps the replicated state and nothing else.
@@ -49,6 +50,12 @@ final class World implements Expressions, SampleSink, Replication {
     boolean shared;
     boolean slow;
     boolean storageIsDown;
+    Duration catchUpWait = Duration.ZERO;
+
+    /// Replaces the immediate write of each result.
+    Function<List<Sample>, Receipt> queue = samples -> Receipt.of(append(samples));
+
+    int writes;
 
     /// The number of queries that fail before the storage is back.
     int failingQueries;
@@ -262,6 +269,17 @@ final class World implements Expressions, SampleSink, Replication {
             }
         }
         return List.copyOf(last.values());
+    }
+
+    @Override
+    public Duration catchUpWait() {
+        return catchUpWait;
+    }
+
+    @Override
+    public List<Receipt> appendEach(List<List<Sample>> all) {
+        writes++;
+        return all.stream().map(queue).toList();
     }
 
     @Override

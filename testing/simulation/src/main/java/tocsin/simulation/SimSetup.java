@@ -3,6 +3,7 @@ package tocsin.simulation;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
@@ -122,6 +123,7 @@ final class SimSetup {
                 List.of(),
                 PerSource.read(Path.of("tocsin.yml"), own),
                 SourceTimeout.read(Path.of("tocsin.yml"), own),
+                CatchUpWait.read(own),
                 tocsin.onCall(),
                 own);
     }

@@ -9,6 +9,7 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.RuleFiles;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
@@ -174,6 +175,7 @@ public final class ConfigReader {
                 files.perSource(),
                 own.map(path -> SourceTimeout.read(path, ownFile.text()))
                         .orElse(SourceTimeout.DEFAULT),
+                CatchUpWait.read(ownFile.text()),
                 ownFile.onCall(),
                 ownFile.text());
     }

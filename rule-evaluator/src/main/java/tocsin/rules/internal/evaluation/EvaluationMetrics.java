@@ -315,11 +315,11 @@ public final class EvaluationMetrics {
         lastRestore.labelValues(group).inc(seconds(took));
     }
 
-    void ruleEvaluated(String group) {
+    public void ruleEvaluated(String group) {
         evaluations.labelValues(group).inc();
     }
 
-    void ruleFailed(String group) {
+    public void ruleFailed(String group) {
         failures.labelValues(group).inc();
     }
 

@@ -121,6 +121,20 @@ public final class RuleGroup {
         return names;
     }
 
+    /// Whether one of its rules may read what another has written to a shared storage.
+    public boolean readsSharedResults() {
+        return isShared()
+                && rules.stream()
+                        .filter(rule -> !rule.isAlerting())
+                        .anyMatch(writer ->
+                                rules.stream()
+                                        .anyMatch(reader ->
+                                                !reader.expression().language().readsLogs()
+                                                        && RuleOrder.reads(
+                                                                reader.expression().selectors(),
+                                                                writer.spec())));
+    }
+
     public SampleSink sink() {
         return storage.writes();
     }

@@ -16,6 +16,7 @@ import tocsin.rules.internal.time.Slots;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -67,6 +68,7 @@ final class CatchUpPlanner {
     void giveBack(Instant slot) {
         if (!slot.isAfter(plannedTo)) {
             plannedTo = slot.minusMillis(1);
+            unpublished.removeIf(tick -> !tick.slot().isBefore(slot));
         }
     }
 
@@ -173,6 +175,19 @@ final class CatchUpPlanner {
                 letGo(missed.get(i));
             }
         }
+    }
+
+    /// The pause that lets the storage show the results of one missed evaluation to the next.
+    Duration pauseBetween(int evaluations) {
+        return group.readsSharedResults()
+                ? Collections.min(
+                        List.of(
+                                context.timing().outage().visibility(),
+                                group.interval().dividedBy(5),
+                                context.timing()
+                                        .catchUpBudget()
+                                        .dividedBy(2L * Math.max(1, evaluations))))
+                : Duration.ZERO;
     }
 
     /// Skips a missed evaluation for lack of time.

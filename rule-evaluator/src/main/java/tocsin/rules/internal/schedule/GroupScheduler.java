@@ -1,8 +1,6 @@
 package tocsin.rules.internal.schedule;
 
 import tocsin.cluster.ClusterTiming;
-import tocsin.rules.EvaluationException;
-import tocsin.rules.Expression;
 import tocsin.rules.RuleHealth;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.evaluation.GroupEvaluator;
@@ -18,6 +16,7 @@ import tocsin.rules.internal.replicated.GroupAssignments;
 import tocsin.rules.internal.rewind.RewindableGroup;
 import tocsin.rules.internal.rewind.Rewinder;
 import tocsin.rules.internal.state.Tick;
+import tocsin.rules.internal.time.Deadline;
 import tocsin.rules.internal.time.Slots;
 
 import java.time.Duration;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,7 +36,10 @@ import java.util.stream.Collectors;
 /// skipped. Evaluations missed during downtime or an outage of the storage run later, at their
 /// original timestamps. Confined to the rules loop.
 final class GroupScheduler
-        implements OwnershipStateMachine.Schedule, SlotTimer.Listener, RewindableGroup {
+        implements OwnershipStateMachine.Schedule,
+                SlotTimer.Listener,
+                StorageOutage.Listener,
+                RewindableGroup {
     /// This many overruns in a row indicate a slow group. A single one may be a process pause.
     private static final int SLOW_AFTER_OVERRUNS = 2;
 
@@ -58,6 +59,7 @@ final class GroupScheduler
     private final OwnershipStateMachine ownership;
     private final CatchUpPlanner planner;
     private final SlotTimer timer;
+    private final StorageOutage outage;
     private final RewindReach reach;
     private final ArrayDeque<Tick> due = new ArrayDeque<>();
     private Set<String> inputs = Set.of();
@@ -67,6 +69,9 @@ final class GroupScheduler
 
     /// The rules of the current evaluation that had finished when its progress was last shown.
     private int shownProgress;
+
+    /// The pause between the evaluations that an outage has left.
+    private Deadline pace;
 
     private Duration catchUpTime = Duration.ZERO;
     private int overruns;
@@ -115,6 +120,8 @@ final class GroupScheduler
                         interval);
         this.evaluator = new GroupEvaluator(group, context, samples);
         this.recovery = new StateRecovery(group, context, members);
+        this.outage = new StorageOutage(group, context, this);
+        this.pace = new Deadline(context.loop(), Duration.ZERO);
         this.planner = new CatchUpPlanner(group, context, slots);
         this.ownership =
                 new OwnershipStateMachine(
@@ -148,7 +155,7 @@ final class GroupScheduler
 
     @Override
     public boolean isIdle() {
-        return !running && due.isEmpty();
+        return !running && due.isEmpty() && outage.isOver();
     }
 
     @Override
@@ -255,6 +262,7 @@ final class GroupScheduler
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
+        context.progress().of(stateKey).ifPresent(outage::continueFrom);
         // The last results of a failed owner may be on its disk only, or beside those of a rival.
         boolean lacksResults = recovery.wasSkipped() || (!handedOver && recovery.followsFault());
         // A changed group goes to whichever member loads it first, while its owner keeps sending.
@@ -290,6 +298,7 @@ final class GroupScheduler
         group.rules().stream().filter(group::needsOwner).forEach(rule -> rule.state().disown());
         knowsSeries &= !group.isShared();
         planner.reset();
+        outage.cancel();
         List<Tick> local =
                 due.stream()
                         .filter(tick -> !group.isShared() && tick.slot().isAfter(startedThrough))
@@ -335,6 +344,9 @@ final class GroupScheduler
                 // The owner has another path, and so other evaluation times, for this group.
                 barrier.done(group.key(), slot);
             }
+        } else if (!outage.isOver()) {
+            outage.postpone(Slots.millis(slot));
+            keepAliveDuringOutage();
         } else if (running && !isCatchingUp()) {
             waitForSlowEvaluation(slot, iterations);
         } else {
@@ -396,7 +408,7 @@ final class GroupScheduler
     }
 
     private void startNext() {
-        if (running || due.isEmpty()) {
+        if (running || due.isEmpty() || !outage.isOver()) {
             return;
         }
         Instant now = context.loop().now();
@@ -429,6 +441,7 @@ final class GroupScheduler
                 Collections.max(
                         List.of(
                                 tick.isPast() ? unsettled : Duration.ZERO,
+                                pace.remaining(),
                                 samples.untilResumed(group)));
         if (wait.isPositive() && !startScheduled) {
             startScheduled = true;
@@ -456,10 +469,7 @@ final class GroupScheduler
         }
         shownProgress = 0;
         GroupRun started =
-                evaluator.evaluate(
-                        tick,
-                        permitted(term),
-                        run -> checkStorage(run, term, /* mayRetry= */ true));
+                evaluator.evaluate(tick, permitted(term), run -> checkStorage(run, term, Set.of()));
         current = Optional.of(started);
     }
 
@@ -471,26 +481,26 @@ final class GroupScheduler
 
     /// A storage that answers now may have been down when a rule failed, so new failures are
     /// retried.
-    private void checkStorage(GroupRun run, long term, boolean mayRetry) {
+    private void checkStorage(GroupRun run, long term, Set<Rule> retried) {
         if (!mayHaveLostStorage(run.tick()) || ownership.term() != term) {
-            evaluated(run, term);
+            evaluated(run, term, retried);
             return;
         }
-        probeStorage(available -> {
+        outage.probe(available -> {
             Set<Rule> newlyFailed = new HashSet<>(failedRules());
             newlyFailed.removeAll(knownToFail);
             if (ownership.term() != term) {
-                evaluated(run, term);
+                evaluated(run, term, retried);
             } else if (!available) {
                 awaitStorage(run);
-            } else if (mayRetry && !newlyFailed.isEmpty()) {
+            } else if (retried.isEmpty() && !newlyFailed.isEmpty()) {
                 evaluator.retry(
                         run.tick(),
                         newlyFailed,
                         permitted(term),
-                        () -> checkStorage(run, term, false));
+                        () -> checkStorage(run, term, newlyFailed));
             } else {
-                evaluated(run, term);
+                evaluated(run, term, retried);
             }
         });
     }
@@ -501,10 +511,16 @@ final class GroupScheduler
                 .collect(Collectors.toSet());
     }
 
-    private void evaluated(GroupRun run, long term) {
+    private void evaluated(GroupRun run, long term, Set<Rule> retried) {
         Tick tick = run.tick();
         overruns = run.took().compareTo(interval) < 0 ? 0 : overruns + 1;
         if (run.isComplete() && ownership.term() == term) {
+            outage.answered(run.started());
+            if (outlastedOutage(run, retried)) {
+                evaluator.discardDuration();
+                postponeFrom(tick.slot().plusMillis(1));
+                outage.awaitSenders();
+            }
             commit(run);
         }
         if (!run.isComplete()) {
@@ -523,43 +539,58 @@ final class GroupScheduler
                 && !failedRules().isEmpty();
     }
 
-    /// A trivial query tells an outage of the storage from an error in a rule.
-    private void probeStorage(Consumer<Boolean> then) {
-        context.io()
-                .execute(() -> {
-                    boolean available = isStorageAvailable();
-                    context.loop().surely(() -> then.accept(available));
-                });
+    /// Queries that fail slowly can keep one evaluation running until the storage is back.
+    private boolean outlastedOutage(GroupRun run, Set<Rule> retried) {
+        return retried.stream().anyMatch(rule -> rule.state().health() != RuleHealth.ERROR)
+                && (overruns > 0 || run.took().compareTo(context.timing().outage().margin()) > 0);
     }
 
-    private boolean isStorageAvailable() {
-        try {
-            Expression probe = context.expressions().expressionsOf(group.spec()).probe();
-            try {
-                probe.evaluate(context.loop().now().toEpochMilli());
-            } finally {
-                probe.close();
-            }
-            return true;
-        } catch (EvaluationException _) {
-            return false;
-        } catch (RuntimeException _) {
-            return true;
-        }
-    }
-
-    /// Leaves this evaluation and those after it to be caught up, which each due one tries.
+    /// Leaves this evaluation and those after it to be caught up.
     private void awaitStorage(GroupRun run) {
-        planner.giveBack(run.tick().slot());
+        Rule failed =
+                group.rules().stream()
+                        .filter(rule -> rule.state().health() == RuleHealth.ERROR)
+                        .findFirst()
+                        .orElseThrow();
+        outage.down(failed, failed.state().lastError());
+        postponeFrom(run.tick().slot());
+        keepAliveDuringOutage();
+        finish(run.tick());
+    }
+
+    private void postponeFrom(Instant slot) {
+        planner.giveBack(slot);
         due.clear();
-        catchUpTime = Duration.ZERO;
+        overruns = 0;
+    }
+
+    private void keepAliveDuringOutage() {
         evaluator.publishHealth(ownership.epoch());
         Tick now =
                 Tick.inTime(Slots.millis(timer.lastSlot().orElseThrow()), true)
                         .settledFor(timer.settle());
         group.rules().forEach(rule -> context.resendFiring(group, rule, now));
         ownership.progressed();
-        finish(run.tick());
+    }
+
+    @Override
+    public void awaitInputs(Duration timeout, Runnable then) {
+        Duration visibility =
+                inputs.isEmpty() ? Duration.ZERO : context.timing().outage().visibility();
+        barrier.await(
+                inputs,
+                timer.lastSlot().orElseThrow(),
+                timeout,
+                _ -> context.loop().after(visibility, then));
+    }
+
+    @Override
+    public void outageEnded() {
+        due.addAll(planner.missedBefore(timer.lastSlot().orElseThrow().plus(interval)));
+        catchingUp = true;
+        catchUpTime = Duration.ZERO;
+        pace = new Deadline(context.loop(), planner.pauseBetween(due.size()));
+        refresh();
     }
 
     /// The plan for catching up rests on the last known duration, which may be missing or too
@@ -587,13 +618,19 @@ final class GroupScheduler
 
     private void finish(Tick tick) {
         running = false;
+        if (!tick.isPast()) {
+            pace = new Deadline(context.loop(), Duration.ZERO);
+        }
+        pace.restart();
         previousSent = lastSent;
         lastSent = group.sink().whenSent();
         finishedThrough = Collections.max(List.of(finishedThrough, tick.slot()));
         if (stopped) {
             close();
         } else {
-            barrier.done(group.key(), tick.slot());
+            if (outage.isOver()) {
+                barrier.done(group.key(), tick.slot());
+            }
             refresh();
         }
     }
@@ -690,6 +727,7 @@ final class GroupScheduler
     }
 
     private void close() {
+        outage.cancel();
         context.metrics().groupStopped(group.key());
         group.close();
         onStopped.run();

@@ -43,7 +43,11 @@ final class GroupViews {
             RuleContext context) {
         RuleGroup group = evaluator.group();
         Optional<RuleGroupMark> mark = context.progress().of(stateKey);
-        mark.ifPresent(found -> Rule.recall(group.rules(), stateKey, found));
+        // While the owner catches up, its own results are newer than the errors of the outage.
+        if (evaluator.lastEvaluation().isEmpty()
+                || owner.filter(each -> each.member().equals(context.self())).isEmpty()) {
+            mark.ifPresent(found -> Rule.recall(group.rules(), stateKey, found));
+        }
         Instant local = evaluator.lastEvaluation().orElse(Instant.MIN);
         Optional<RuleGroupMark> newer = mark.filter(found -> found.slot().isAfter(local));
         return new RuleGroupView(

@@ -35,4 +35,8 @@ public final class Deadline {
     public boolean isPending() {
         return started && loop.monotonicNanos() - startNanos < timeout.toNanos();
     }
+
+    public Duration remaining() {
+        return isPending() ? timeout.minusNanos(loop.monotonicNanos() - startNanos) : Duration.ZERO;
+    }
 }

@@ -29,6 +29,7 @@ public record RuleTiming(
         Duration senderSilence,
         Duration reportedWait,
         Duration logLinesTimeout,
+        Outage outage,
         Ownership ownership,
         Settling settling,
         Rewinding rewinding) {
@@ -42,6 +43,11 @@ public record RuleTiming(
                     /* senderSilence= */ Duration.ofMinutes(1),
                     /* reportedWait= */ Duration.ofSeconds(5),
                     /* logLinesTimeout= */ Duration.ofSeconds(2),
+                    new Outage(
+                            /* minProbeInterval= */ Duration.ofSeconds(1),
+                            /* maxProbeInterval= */ Duration.ofSeconds(10),
+                            /* margin= */ Duration.ofSeconds(5),
+                            /* visibility= */ Duration.ofSeconds(3)),
                     new Ownership(
                             /* syncTimeout= */ Duration.ofSeconds(3),
                             /* firstSyncTimeout= */ Duration.ofSeconds(15),
@@ -62,6 +68,22 @@ public record RuleTiming(
                             /* rejoinWait= */ Duration.ofSeconds(5),
                             /* budget= */ Duration.ofMinutes(10),
                             /* reach= */ Duration.ofHours(4)));
+
+    /// The waits around an outage of a remote storage.
+    ///
+    /// @param minProbeInterval a group probes after a tenth of the outage so far, and at least
+    ///   this. Raising it lengthens every short outage
+    /// @param maxProbeInterval raising it delays pages after a long outage; lowering it sends more
+    ///   queries to a storage that is starting
+    /// @param margin added to the wait for senders. Raising it delays pages; lowering it reads a
+    ///   backlog that is still arriving
+    /// @param visibility how long a storage such as VictoriaMetrics takes to show what it has
+    ///   acknowledged. Raising it slows a catch-up; lowering it lets rules read older results
+    public record Outage(
+            Duration minProbeInterval,
+            Duration maxProbeInterval,
+            Duration margin,
+            Duration visibility) {}
 
     /// The waits of the ownership protocol.
     ///

@@ -2,6 +2,8 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,8 @@ import tocsin.jepsen.process.WebhookSink;
 import tocsin.ports.FreePort;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +31,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -68,11 +73,7 @@ final class RemoteStorageIT {
                 IntStream.range(0, GROUPS)
                         .mapToObj(i -> GROUP.replace("gN", "g" + i))
                         .collect(Collectors.joining());
-        try (var storage =
-                        daemon(
-                                "victoria-metrics",
-                                "-storageDataPath=" + folder.resolve("vm"),
-                                "-httpListenAddr=" + address);
+        try (var storage = victoriaMetrics();
                 var sink = new WebhookSink("127.0.0.1");
                 var cluster = cluster(3, settings, groups, sink)) {
             start(storage, "/health");
@@ -100,7 +101,7 @@ final class RemoteStorageIT {
             Waiting.until(
                     "no evaluation around the kill is missing",
                     TIMEOUT,
-                    () -> recordedWithoutGap(survivor, killedAt + 6));
+                    () -> recordedWithoutGap(survivor, killedAt + 6, 8, 4));
             assertThat(pendingSince(survivor)).isEqualTo(pending);
             assertThat(sink.notificationCount("Deep", "resolved")).isZero();
         }
@@ -154,8 +155,113 @@ final class RemoteStorageIT {
         }
     }
 
+    /// The storage, vmagent and the wait for senders have their default settings.
+    @Test
+    @Tag("soak")
+    void anOutageOfQueriesAndWritesLeavesNoFalsePageNoMissedOneAndNoHole() throws Exception {
+        String settings =
+                """
+                storages: [{name: vm, query: {urls: ["http://ADDRESS"]}, write: {url: "http://ADDRESS/api/v1/write"}}]
+                storage: {rules: vm, api: vm}
+                """;
+        String group =
+                """
+                - name: gN
+                  interval: 15s
+                  query_offset: 30s
+                  labels: {instance: gN}
+                  rules:
+                  - {record: 'gN:depth', expr: 'sum(last_over_time(depth[20s]))'}
+                  - {alert: Silent, expr: 'absent_over_time(depth[20s]) and on () last_over_time(depth[1h])'}
+                  - {alert: Steady, expr: 'last_over_time(depth[20s]) > 0'}
+                  - {alert: Incident, expr: 'last_over_time(depth[20s]) > 1', for: 15s}
+                  - {alert: Recorded, expr: 'gN:depth > 1'}
+                """;
+        String groups =
+                IntStream.range(0, GROUPS)
+                        .mapToObj(i -> group.replace("gN", "g" + i))
+                        .collect(Collectors.joining());
+        var depth = new AtomicInteger(1);
+        HttpServer exporter = exporter(depth);
+        try (var storage = victoriaMetrics();
+                var agent = vmagent(exporter);
+                var sink = new WebhookSink("127.0.0.1");
+                var cluster = cluster(3, settings, groups, sink)) {
+            start(storage, "/health");
+            agent.start();
+            cluster.start();
+            Waiting.until(
+                    "every group fires",
+                    TIMEOUT,
+                    () -> sink.notificationCount("Steady", "firing") >= GROUPS);
+            long stoppedAt = Instant.now().getEpochSecond();
+
+            storage.terminate();
+            for (int value : List.of(1, 2, 1)) {
+                depth.set(value);
+                Waiting.pause(Duration.ofMinutes(1));
+            }
+            start(storage, "/health");
+
+            Waiting.until(
+                    "the incident has resolved in every group",
+                    TIMEOUT.multipliedBy(2),
+                    () ->
+                            sink.notificationCount("Incident", "resolved") >= GROUPS
+                                    && sink.notificationCount("Recorded", "resolved") >= GROUPS);
+            Waiting.until(
+                    "no evaluation around the outage is missing",
+                    TIMEOUT,
+                    () -> recordedWithoutGap(cluster.member(0), stoppedAt + 270, 300, 20));
+            assertThat(sink.notificationCount("Silent", "firing")).isZero();
+            assertThat(sink.notificationCount("Steady", "resolved")).isZero();
+            for (String alert : List.of("Steady", "Incident", "Recorded")) {
+                assertThat(sink.notificationCount(alert, "firing")).as(alert).isEqualTo(GROUPS);
+            }
+        } finally {
+            exporter.stop(0);
+        }
+    }
+
+    private static HttpServer exporter(AtomicInteger depth) throws IOException {
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/metrics",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody()
+                                .write(("depth " + depth + "\n").getBytes(StandardCharsets.UTF_8));
+                    }
+                });
+        server.start();
+        return server;
+    }
+
+    private Daemon vmagent(HttpServer exporter) throws IOException {
+        Path config =
+                Files.writeString(
+                        folder.resolve("vmagent.yml"),
+                        "scrape_configs: [{job_name: queue, scrape_interval: 5s, static_configs: [{targets: ['127.0.0.1:%d']}]}]"
+                                .formatted(exporter.getAddress().getPort()));
+        return daemon(
+                "vmagent",
+                "-promscrape.config=" + config,
+                "-remoteWrite.url=http://" + address + "/api/v1/write",
+                "-remoteWrite.tmpDataPath=" + folder.resolve("vmagent"),
+                "-httpListenAddr=127.0.0.1:" + FreePort.find());
+    }
+
+    private Daemon victoriaMetrics() {
+        return daemon(
+                "victoria-metrics",
+                "-storageDataPath=" + folder.resolve("vm"),
+                "-httpListenAddr=" + address);
+    }
+
     private Daemon daemon(String... command) {
-        return new Daemon(command[0], folder.resolve("storage.log"), List.of(command));
+        return new Daemon(command[0], folder.resolve(command[0] + ".log"), List.of(command));
     }
 
     private void start(Daemon storage, String readyPath) {
@@ -233,17 +339,19 @@ final class RemoteStorageIT {
                 .toList();
     }
 
-    /// Whether each group has all four samples of the 8 s before `end`. The member forwards the
+    /// Whether each group has all its points of the seconds before `end`. The member forwards the
     /// query.
-    private static boolean recordedWithoutGap(Member member, long end) {
-        String query = URLEncoder.encode("{__name__=~'g.+:depth'}[8s]", StandardCharsets.UTF_8);
+    private static boolean recordedWithoutGap(Member member, long end, int seconds, int points) {
+        String query =
+                URLEncoder.encode(
+                        "{__name__=~'g.+:depth'}[" + seconds + "s]", StandardCharsets.UTF_8);
         return Http.get(member.uri("/api/v1/query?time=" + end + "&query=" + query))
                         .required()
                         .json()
                         .at("/data/result")
                         .valueStream()
                         .filter(series ->
-                                series.path("values").valueStream().distinct().count() >= 4)
+                                series.path("values").valueStream().distinct().count() >= points)
                         .count()
                 == GROUPS;
     }

@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.oncall.internal.OnCallConfig;
@@ -15,6 +16,7 @@ import tocsin.server.teams.TeamDocument;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -37,6 +39,7 @@ public record Configuration(
         List<TeamDocument> teamFiles,
         List<PerSource> perSource,
         SourceTimeout sourceTimeout,
+        Duration catchUpWait,
         OnCallConfig onCall,
         String ownText) {
     /// Copies the lists.
@@ -62,6 +65,7 @@ public record Configuration(
                 teamFiles,
                 List.of(),
                 SourceTimeout.DEFAULT,
+                CatchUpWait.DEFAULT,
                 OnCallConfig.NONE,
                 "");
     }
@@ -99,6 +103,7 @@ public record Configuration(
                 teamFiles,
                 perSource,
                 sourceTimeout,
+                catchUpWait,
                 all,
                 ownText);
     }

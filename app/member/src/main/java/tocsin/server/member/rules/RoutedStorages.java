@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.promql.eval.Engine;
@@ -21,6 +22,7 @@ import tocsin.server.explain.LateArrivals;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.StorePart;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +43,7 @@ public final class RoutedStorages {
     private final Served embedded;
     private final LateArrivals late;
     private volatile Routes routes;
+    private volatile Duration catchUpWait = CatchUpWait.DEFAULT;
     private volatile Map<String, Set<String>> recordedNames = Map.of();
 
     private record Routes(Storages storages, Map<String, Served> byName) {
@@ -96,6 +99,10 @@ public final class RoutedStorages {
         routes = new Routes(storages, byName);
     }
 
+    void catchUpWait(Duration wait) {
+        catchUpWait = wait;
+    }
+
     /// Records which metrics the rules of each storage write.
     public void rulesLoaded(List<RuleGroupSpec> groups) {
         Storages storages = routes.storages();
@@ -149,6 +156,11 @@ public final class RoutedStorages {
             @Override
             public Expression compile(String text) {
                 return common().expressions().compile(text);
+            }
+
+            @Override
+            public Duration catchUpWait() {
+                return catchUpWait;
             }
 
             @Override
