@@ -177,6 +177,27 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'prometheus_remote_storage_samples_pending{job="tocsin", instance="busy", remote_name="far"}', values: 50x60}
+      - {series: 'prometheus_remote_storage_samples_total{job="tocsin", instance="busy", remote_name="far"}', values: 0+600x60}
+      - {series: 'prometheus_remote_storage_samples_failed_total{job="tocsin", instance="busy", remote_name="far"}', values: 0x9 5x50}
+      - {series: 'prometheus_remote_storage_samples_failed_total{job="tocsin", instance="rejected", remote_name="far"}', values: 0x9 60+60x50}
+      - {series: 'prometheus_remote_storage_samples_dropped_total{job="tocsin", instance="full", remote_name="far"}', values: 0x9 60+60x50}
+      - {series: 'prometheus_remote_storage_samples_pending{job="tocsin", instance="stuck", remote_name="far"}', values: 0x9 60+60x50}
+      - {series: 'prometheus_remote_storage_samples_total{job="tocsin", instance="stuck", remote_name="far"}', values: 5x60}
+    alert_rule_test:
+      - {alertname: TocsinRuleResultsNotStored, eval_time: 24m, exp_alerts: []}
+      - alertname: TocsinRuleResultsNotStored
+        eval_time: 31m
+        exp_alerts:
+          - exp_labels: {job: tocsin, instance: rejected, remote_name: far, severity: critical}
+            exp_annotations: {summary: "rejected cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+          - exp_labels: {job: tocsin, instance: full, remote_name: far, severity: critical}
+            exp_annotations: {summary: "full cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+          - exp_labels: {job: tocsin, instance: stuck, remote_name: far, severity: critical}
+            exp_annotations: {summary: "stuck cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+
+  - interval: 1m
+    input_series:
       - {series: 'prometheus_rule_group_iterations_missed_total{job="tocsin", instance="healthy", rule_group="node"}', values: 5x60}
       - {series: 'prometheus_rule_group_iterations_missed_total{job="tocsin", instance="failing", rule_group="node"}', values: 0x9 60+60x50}
     alert_rule_test:

@@ -107,6 +107,17 @@ groups:
           summary: "{{ $labels.instance }} fails to evaluate {{ $labels.rule_group }}."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinrulefailures'
 
+      - alert: TocsinRuleResultsNotStored
+        expr: |
+          increase(prometheus_remote_storage_samples_failed_total{job="tocsin"}[10m]) > 0
+          or increase(prometheus_remote_storage_samples_dropped_total{job="tocsin"}[10m]) > 0
+          or min_over_time(prometheus_remote_storage_samples_pending{job="tocsin"}[2m]) > increase(prometheus_remote_storage_samples_total{job="tocsin"}[2m])
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write rule results to {{ $labels.remote_name }}."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleresultsnotstored'
+
       - alert: TocsinRuleEvaluationsMissed
         expr: increase(prometheus_rule_group_iterations_missed_total{job="tocsin"}[5m]) > 0
         for: 15m
