@@ -336,6 +336,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 if (antiEntropy.received(from, root)) {
                     metrics.repairs.labelValues(schema.name()).inc();
                 }
+                if (root.answer() && stalls.confirmedBy(from)) {
+                    with.informed().run();
+                }
                 isInformed();
             }
             case Frame.Nodes nodes -> antiEntropy.received(from, nodes);
@@ -488,7 +491,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             queues.resyncAll().forEach(antiEntropy::begin);
         }
         pauseDetector.beat();
-        if (schema.isContended() && stalls.beat()) {
+        if (schema.isContended() && stalls.beat(queues.livePeers(), antiEntropy::begin)) {
             with.informed().run();
         }
         isInformed();

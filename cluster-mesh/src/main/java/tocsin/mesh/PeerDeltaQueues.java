@@ -62,6 +62,10 @@ final class PeerDeltaQueues<K> {
         return live.get(peer);
     }
 
+    Set<String> livePeers() {
+        return live.keySet();
+    }
+
     boolean isEmpty() {
         return live.isEmpty();
     }

@@ -3,46 +3,83 @@ package tocsin.mesh;
 import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
 /// Detects that a loop did not run for longer than its peers wait for a reply. They may then have
-/// acted without this member, or dropped it and replicated nothing to it, and it cannot know that.
-/// Confined to that loop.
+/// acted without this member, or dropped it and replicated nothing to it.
+///
+/// After a short stall, the member only has to show that it keeps running. After one that is long
+/// enough to be dropped, it then also asks its peers to compare their copies of the map. A peer
+/// confirms only if it counts this member as live and the copies are equal. The member has
+/// recovered when all have confirmed, or after the sync timeout. If it stalls again within that
+/// timeout, it is starved and would probably stall during a send too, so it waits for the whole
+/// timeout. Confined to that loop.
 final class StallDetector {
     private final EventLoop loop;
     private final long longestGapNanos;
+    private final Set<String> unconfirmed = new TreeSet<>();
     private long beatNanos;
-    private long recoveredNanos;
+    private long steadyNanos;
+    private long timeoutNanos;
+    private boolean recovering;
+    private boolean starved;
 
     StallDetector(EventLoop loop, MeshTiming timing) {
         this.loop = loop;
         longestGapNanos = Math.max(timing.confirmWithin().toNanos(), 2 * timing.tick().toNanos());
         beatNanos = loop.monotonicNanos();
-        recoveredNanos = beatNanos;
+        steadyNanos = beatNanos;
+        timeoutNanos = beatNanos;
     }
 
     /// Records that the loop runs, and returns whether it has just recovered from a stall. Call
     /// this at every tick.
-    boolean beat() {
+    ///
+    /// @param compare asks a peer to compare its copy
+    boolean beat(Collection<String> peers, Consumer<String> compare) {
         long now = loop.monotonicNanos();
         long gap = now - beatNanos;
-        boolean wasRecovering = beatNanos - recoveredNanos < 0;
-        if (gap > longestGapNanos) {
-            recoveredNanos = now + Math.max(recoveredNanos - now, recoveryNanos(gap));
-        }
         beatNanos = now;
-        return wasRecovering && !hasStalled();
+        if (gap > longestGapNanos) {
+            recovering = true;
+            steadyNanos = now + longestGapNanos / 3;
+        }
+        // Peers drop a member only after twice the longest gap.
+        if (gap > 2 * longestGapNanos) {
+            starved = now - gap - timeoutNanos < 0;
+            unconfirmed.addAll(peers);
+            timeoutNanos = now + ClusterTiming.DEFAULT.syncTimeout().toNanos();
+        } else if (now - timeoutNanos >= 0) {
+            unconfirmed.clear();
+        } else if (isSteady() && !starved) {
+            List.copyOf(unconfirmed).forEach(compare);
+        }
+        return recover();
     }
 
-    /// Peers drop a member only after twice the longest gap. After a shorter stall, as for garbage
-    /// collection, it only has to show that it keeps running.
-    private long recoveryNanos(long gap) {
-        return gap > 2 * longestGapNanos
-                ? ClusterTiming.DEFAULT.syncTimeout().toNanos()
-                : longestGapNanos / 3;
+    /// Records that a peer's copy is equal, and returns whether that completes the recovery. A
+    /// reply that has waited through the stall proves nothing.
+    boolean confirmedBy(String peer) {
+        return isSteady() && !starved && unconfirmed.remove(peer) && recover();
+    }
+
+    private boolean recover() {
+        boolean recovered = recovering && !hasStalled();
+        recovering &= !recovered;
+        return recovered;
+    }
+
+    private boolean isSteady() {
+        long now = loop.monotonicNanos();
+        return now - beatNanos <= longestGapNanos && now - steadyNanos >= 0;
     }
 
     /// Whether the last stall is so recent that the peers' state may still be arriving.
     boolean hasStalled() {
-        long now = loop.monotonicNanos();
-        return now - beatNanos > longestGapNanos || now - recoveredNanos < 0;
+        return !isSteady() || !unconfirmed.isEmpty();
     }
 }

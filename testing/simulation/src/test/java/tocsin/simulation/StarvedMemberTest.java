@@ -51,12 +51,25 @@ final class StarvedMemberTest {
 
     @Test
     void aShortPauseDelaysAPageByNoMoreThanItsLength() {
-        var pause = Duration.ofMillis(1_500);
+        assertDelayedByAtMost(
+                Duration.ofMillis(1_500), List.of("a", "b", "c"), Duration.ofSeconds(1));
+    }
+
+    /// A full garbage collection on a busy machine takes this long. The page is due just after it.
+    @Test
+    void aMemberSendsAgainOnceItsPeersConfirmItsState() {
+        for (String member : List.of("a", "b", "c")) {
+            assertDelayedByAtMost(Duration.ofMillis(2_100), List.of(member), Duration.ZERO);
+        }
+    }
+
+    private static void assertDelayedByAtMost(
+            Duration pause, List<String> paused, Duration afterAlert) {
         try (var cluster = new PipelineCluster(0, 3)) {
             cluster.advance(Duration.ofSeconds(10));
             Episode episode = cluster.begin("Down", "i");
-            cluster.advance(Duration.ofSeconds(1));
-            cluster.names().forEach(name -> cluster.members.pause(name, pause));
+            cluster.advance(afterAlert);
+            paused.forEach(name -> cluster.members.pause(name, pause));
             cluster.advance(Duration.ofSeconds(20));
             cluster.end(episode);
             cluster.advance(Duration.ofMinutes(1));
