@@ -52,6 +52,7 @@ final class TestCluster {
     Supplier<Duration> pace = () -> Duration.ZERO;
 
     Duration tolerance = Duration.ofMinutes(5);
+    MemoryBudget budget = MemoryBudget.unlimited();
     MemoryPool caches = MemoryBudget.unlimited().pool(MemoryUse.CACHES);
     private final Instant start = loop.now();
     private final Map<String, PushedStore> stores = new TreeMap<>();
@@ -97,7 +98,8 @@ final class TestCluster {
                                             "http://tocsin",
                                             Labels.EMPTY,
                                             operation),
-                                    () -> coverage));
+                                    () -> coverage,
+                                    budget));
             loop.advance(Duration.ofMillis(20));
         }
 

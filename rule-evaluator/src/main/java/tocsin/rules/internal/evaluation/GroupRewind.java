@@ -10,6 +10,7 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.SampleSink;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.MemoryBackoff;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
@@ -54,12 +55,18 @@ public final class GroupRewind {
         this.context = context;
         this.rules =
                 firsts.entrySet().stream()
+                        .filter(first -> !isPaused(first.getKey().rule()))
                         .map(first ->
                                 new RuleRewind(first.getKey(), first.getValue(), context, late))
                         .toList();
         this.writers =
                 group.rules().stream()
                         .collect(Collectors.groupingBy(Rule::output, Collectors.counting()));
+    }
+
+    /// A rewind ends with the rule's last evaluation, and changes no alert if that fails again.
+    private static boolean isPaused(Rule rule) {
+        return rule.state().backoff().filter(MemoryBackoff::isRepeated).isPresent();
     }
 
     /// Call it on the loop before a step that may be the last.

@@ -18,6 +18,7 @@ import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.state.AlertingRules;
 import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.state.RuleMemory;
 import tocsin.rules.internal.state.Tick;
 import tocsin.rules.internal.state.TimerRestoration;
 
@@ -54,6 +55,7 @@ final class RuleRun {
     private final long startedNanos;
     private OptionalLong samplesIn = OptionalLong.empty();
     private boolean overtaken;
+    private boolean outOfMemory;
 
     RuleRun(
             RuleGroup group,
@@ -88,6 +90,11 @@ final class RuleRun {
             skipWhileCutOff(cutOff.get());
             return;
         }
+        if (rule.state().backoff().filter(pause -> pause.covers(tick.slot())).isPresent()) {
+            keepFiring();
+            skip("the rule is paused briefly, because its last results did not fit into memory");
+            return;
+        }
         if (rule.state().isFresh() && !rule.formerKey().equals(rule.key())) {
             context.stored().adopt(rule);
         }
@@ -106,13 +113,13 @@ final class RuleRun {
             context.send(List.of(context.alerting().keepAlive(group, rule, tick, false)));
         }
         rule.state().forgetSeries();
+        skip("this member reaches neither a majority nor a sender");
+    }
+
+    private void skip(String reason) {
         rule.state()
                 .history()
-                .add(
-                        EvaluationHistory.Evaluation.skipped(
-                                tick.slot(),
-                                started,
-                                "this member reaches neither a majority nor a sender"));
+                .add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, reason));
         context.loop().surely(done);
     }
 
@@ -136,6 +143,7 @@ final class RuleRun {
             return query.run();
         } catch (EvaluationException e) {
             context.memory().failed(rule.spec(), e);
+            outOfMemory = RuleMemory.isShortage(e);
             return new RuleQuery.Outcome.Failed(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             return new RuleQuery.Outcome.Failed(unexpected(e));
@@ -160,6 +168,7 @@ final class RuleRun {
                                     ? updateAlerts(spec, result)
                                     : result.samples());
                 } catch (EvaluationException e) {
+                    outOfMemory = RuleMemory.isShortage(e);
                     failed(String.valueOf(e.getMessage()));
                 } catch (RuntimeException e) {
                     failed(unexpected(e));
@@ -262,6 +271,16 @@ final class RuleRun {
                     .addKeyValue("refused", refused.size())
                     .addKeyValue("reason", first.reason())
                     .log("Storage rejected rule results");
+            // An alerting rule has sent its alerts, and a series that was stored must go on.
+            outOfMemory =
+                    !rule.isAlerting()
+                            && rule.readsPushedSamples()
+                            && refused.stream()
+                                            .filter(one ->
+                                                    one.reason() == SampleSink.Reason.LIMIT
+                                                            && matters(one))
+                                            .count()
+                                    == series.size();
             failed(first.message());
             return;
         }
@@ -339,14 +358,22 @@ final class RuleRun {
                 .addKeyValue("rule", rule.spec().name())
                 .addKeyValue("err", error)
                 .log("Evaluating rule failed");
-        if (!tick.quiet() && !tick.isPast() && tick.owned() && permitted.getAsBoolean()) {
-            context.resendFiring(group, rule, tick);
-        }
+        keepFiring();
         Duration took = took();
-        rule.state().failed(tick.slot(), took, error);
+        if (outOfMemory) {
+            rule.state().ranOutOfMemory(tick.slot(), took, error);
+        } else {
+            rule.state().failed(tick.slot(), took, error);
+        }
         note(0, error);
         context.metrics().ruleTook(took);
         end();
+    }
+
+    private void keepFiring() {
+        if (!tick.quiet() && !tick.isPast() && tick.owned() && permitted.getAsBoolean()) {
+            context.resendFiring(group, rule, tick);
+        }
     }
 
     private void note(int series, String error) {

@@ -39,6 +39,8 @@ public final class RuleState implements Cloneable {
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
 
+    private Optional<MemoryBackoff> backoff = Optional.empty();
+
     private Instant awaitsSince = Instant.MIN;
     private Instant storedThrough = Instant.MIN;
 
@@ -57,6 +59,7 @@ public final class RuleState implements Cloneable {
         next.unconfirmedSince = unconfirmedSince;
         next.keptAlive = keptAlive;
         next.moved = moved;
+        next.backoff = backoff;
         return next;
     }
 
@@ -269,6 +272,7 @@ public final class RuleState implements Cloneable {
             cancelRestoration();
         }
         lateData = Optional.empty();
+        backoff = Optional.empty();
     }
 
     /// Records that the same rule in another group continues its series.
@@ -283,6 +287,7 @@ public final class RuleState implements Cloneable {
 
     public void succeeded(Instant at, Duration took, int series) {
         fresh = false;
+        backoff = Optional.empty();
         lastSeries = series;
         health = RuleHealth.OK;
         lastError = "";
@@ -290,7 +295,21 @@ public final class RuleState implements Cloneable {
         lastDuration = took;
     }
 
+    /// Present while its last evaluation on this member was wasted for lack of memory.
+    public Optional<MemoryBackoff> backoff() {
+        return backoff;
+    }
+
+    /// Records an evaluation of which nothing fitted into memory.
+    public void ranOutOfMemory(Instant at, Duration took, String error) {
+        MemoryBackoff next =
+                backoff.isEmpty() ? MemoryBackoff.first(at) : MemoryBackoff.repeated(at, took);
+        failed(at, took, error);
+        backoff = Optional.of(next);
+    }
+
     public void failed(Instant at, Duration took, String error) {
+        backoff = Optional.empty();
         fresh = false;
         health = RuleHealth.ERROR;
         lastError = error;

@@ -19,6 +19,7 @@ import tocsin.rules.internal.replicated.LedgerEntry;
 import tocsin.rules.internal.replicated.LedgerSchema;
 
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Accounts for rule state and results in the memory budget. State belongs to its alert name.
 /// Thread-safe.
@@ -133,18 +134,23 @@ public final class RuleMemory {
         }
     }
 
+    /// Whether an evaluation failed because its result or its alerts did not fit.
+    public static boolean isShortage(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof RejectedExecutionException
+                || (cause != null && isShortage(cause));
+    }
+
     /// Throws unless the state of all these new alerts fits.
     void admit(RuleSpec rule, List<AlertResult> added) throws EvaluationException {
         long bytes =
                 added.stream().mapToLong(alert -> size(alert.labels(), alert.annotations())).sum();
         if (!fits(rule.name(), bytes, Admission.NEW)) {
             state.reject(rule.name());
+            String reason = state.explain(rule.name());
             throw new EvaluationException(
-                    added.size()
-                            + " new alerts need "
-                            + MemoryPool.size(bytes)
-                            + ": "
-                            + state.explain(rule.name()));
+                    added.size() + " new alerts need " + MemoryPool.size(bytes) + ": " + reason,
+                    new RejectedExecutionException(reason));
         }
     }
 
