@@ -171,7 +171,8 @@ final class Budget implements AutoCloseable, Patience {
         reserve(selection.size() * SERIES_BYTES);
         long labels = 0;
         for (SeriesSource.Series each : selection) {
-            labels += each.labels().size();
+            work(1);
+            labels += each.storedLabels().size();
         }
         labelsPerSeries = Math.max(labelsPerSeries, (int) (labels / Math.max(1, selection.size())));
     }

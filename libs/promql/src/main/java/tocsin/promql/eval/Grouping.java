@@ -24,11 +24,12 @@ record Grouping(Shape input, int[] of, Shape output) {
         int[] of = new int[input.size()];
         for (int row = 0; row < of.length; row++) {
             budget.compareLabels(1);
-            Labels labels = input.labels(row);
             Labels key =
                     single
                             ? Labels.EMPTY
-                            : grouping.without() ? labels.without(names) : labels.retain(names);
+                            : grouping.without()
+                                    ? input.labels(row).without(names)
+                                    : input.labels(row).retain(names);
             Integer group = groups.putIfAbsent(key, keys.size());
             if (group == null) {
                 of[row] = keys.size();

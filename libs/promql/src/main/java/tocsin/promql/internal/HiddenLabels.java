@@ -7,6 +7,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -65,8 +66,8 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
             lock.lock();
             try {
                 if (found != original) {
-                    patience.spend(SERIES * found.series().size());
-                    renamed = new Selection(inNewOrder(found.series()), found.warnings());
+
+                    renamed = new Selection(inNewOrder(found.series(), patience), found.warnings());
                     original = found;
                 }
                 return renamed;
@@ -75,13 +76,34 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
             }
         }
 
-        private List<Series> inNewOrder(List<Series> found) {
-            return found.stream()
-                    .<Series>map(each -> new Renamed(each, change))
-                    .map(each -> Map.entry(each.labels(), each))
-                    .sorted(Map.Entry.comparingByKey())
-                    .map(Map.Entry::getValue)
-                    .toList();
+        /// The order rarely changes. Checking that first needs the labels of only two series at a
+        /// time.
+        private List<Series> inNewOrder(List<Series> found, Patience patience) {
+            List<Series> series =
+                    found.stream().<Series>map(each -> new Renamed(each, change)).toList();
+            Labels previous = Labels.EMPTY;
+            for (Series each : series) {
+                patience.spend(SERIES);
+                Labels labels = each.labels();
+                if (labels.compareTo(previous) < 0) {
+                    return sorted(series, patience);
+                }
+                previous = labels;
+            }
+            return series;
+        }
+
+        private static List<Series> sorted(List<Series> series, Patience patience) {
+            var labelled = new ArrayList<Map.Entry<Labels, Series>>(series.size());
+            for (Series each : series) {
+                patience.spend(SERIES);
+                labelled.add(Map.entry(each.labels(), each));
+            }
+            labelled.sort((a, b) -> {
+                patience.spend(SERIES);
+                return a.getKey().compareTo(b.getKey());
+            });
+            return labelled.stream().map(Map.Entry::getValue).toList();
         }
 
         @Override
