@@ -10,9 +10,12 @@ find_memory() {
   else
     memory_mib=$(($(sysctl -n hw.memsize 2>/dev/null || echo 0) / 1048576))
   fi
-  group=
-  [ ! -r /proc/self/cgroup ] || while IFS=: read -r _ controllers path; do [ -n "$controllers" ] || group=$path; done </proc/self/cgroup
-  for file in "/sys/fs/cgroup$group/memory.max" /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+  group= v1_group=
+  [ ! -r /proc/self/cgroup ] || while IFS=: read -r _ controllers path; do
+    case $controllers in '') group=$path ;; memory) v1_group=$path ;; esac
+  done </proc/self/cgroup
+  for file in "/sys/fs/cgroup$group/memory.max" /sys/fs/cgroup/memory.max \
+    "/sys/fs/cgroup/memory$v1_group/memory.limit_in_bytes" /sys/fs/cgroup/memory/memory.limit_in_bytes; do
     # Without a limit, the file holds "max" or a number of 19 digits.
     if [ -r "$file" ] && read -r bytes <"$file" && [ "$bytes" != max ] && [ ${#bytes} -lt 16 ] && [ $((bytes / 1048576)) -lt $memory_mib ]; then
       memory_mib=$((bytes / 1048576)) sized=1
@@ -36,7 +39,7 @@ parse_size() {
 # Sets $collector to the options that adjust or replace the serial collector. That one is the cheapest for little data, but
 # its full collections stop the process for seconds on much. So G1 takes over if the heap may reach 2 GiB and the member
 # used 384 MiB of it in its last run. Before a first run, only a heap or a limit that somebody chose suggests much data.
-# The arguments are the default percentage of memory that is heap, and the data directory.
+# The arguments are the default percentage of memory that is heap, and the data directory. It also sets $heap_mib.
 choose_collector() {
   find_memory
   percent=$1 heap_mib= collector= named=
@@ -57,7 +60,8 @@ choose_collector() {
     { read -r _ && read -r used_mib || true; } <"$2/alive"
     case $used_mib in '' | *[!0-9]*) ;; *) [ "$used_mib" -ge 384 ] || large= ;; esac
   fi
-  if [ "${heap_mib:-$((memory_mib * percent / 100))}" -ge 2048 ]; then
+  heap_mib=${heap_mib:-$((memory_mib * percent / 100))}
+  if [ "$heap_mib" -ge 2048 ]; then
     [ -n "$named" ] || [ -z "$large" ] || named=-XX:+UseG1GC
     # In case there is much data after all, the young generation grows with it.
     collector="-XX:MaxNewSize=128m -XX:NewRatio=5"
