@@ -56,7 +56,11 @@ public final class Main {
             case "train" -> Training.run(List.of(rest).contains("check"));
             case "demo" -> Demo.run(out, rest);
             case "server", "alertmanager" -> serve(out, rest);
-            default -> Cli.has(command) ? runSubcommand(arguments) : serve(out, arguments);
+            // A member should not pay for loading the subcommands.
+            default ->
+                    !command.startsWith("-") && Cli.has(command)
+                            ? runSubcommand(arguments)
+                            : serve(out, arguments);
         };
     }
 

@@ -14,8 +14,7 @@ import jakarta.servlet.DispatcherType;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.glassfish.jersey.CommonProperties;
-import org.glassfish.jersey.server.ServerProperties;
+import org.glassfish.jersey.servlet.ServletContainer;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -86,14 +85,7 @@ public final class HttpServer implements AutoCloseable {
                 .servlets()
                 .addFilter("listings", new ListingMemory(settings.memory()))
                 .addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
-        var jersey = environment.jersey();
-        jersey.property(ServerProperties.WADL_FEATURE_DISABLE, true);
-        jersey.property(CommonProperties.FEATURE_AUTO_DISCOVERY_DISABLE, true);
-        jersey.property(CommonProperties.METAINF_SERVICES_LOOKUP_DISABLE, true);
-        jersey.property(ServerProperties.RESPONSE_SET_STATUS_OVER_SEND_ERROR, true);
-        jersey.property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
-        jersey.register(roles);
-        jersey.register(new BodyLimits());
+        var components = new ArrayList<Object>(List.of(roles, new BodyLimits()));
         var wrappers = new ArrayList<Handler.Wrapper>();
         var handlers = new ArrayList<FastPathHandler>();
         OlderMembers olderMembers = OlderMembers.NONE;
@@ -105,9 +97,14 @@ public final class HttpServer implements AutoCloseable {
             } else if (resource instanceof Handler.Wrapper wrapper) {
                 wrappers.add(wrapper);
             } else {
-                jersey.register(resource);
+                components.add(resource);
             }
         }
+        environment
+                .jersey()
+                .replace(_ ->
+                        new ServletContainer(
+                                JerseyApplication.of(components, environment.getObjectMapper())));
         var router =
                 new FastPathRouter(
                         settings.prefix(), handlers, roles, olderMembers, deadlines, bodies);

@@ -3,12 +3,21 @@ package tocsin.server.metrics;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmCompilationMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryPoolAllocationMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmNativeMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.notify.Receiver;
 import tocsin.version.Version;
 
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.List;
 
@@ -24,7 +33,7 @@ public final class ProcessMetrics {
     ///
     /// @param alertmanager the version reported to Alertmanager's clients
     public ProcessMetrics(PrometheusRegistry registry, String version, String alertmanager) {
-        JvmMetrics.builder().register(registry);
+        registerJvm(registry);
         registry.register(new RenamedMetrics(registry));
         degradations = new DegradationMetrics(registry);
         build(registry, "alertmanager_build", alertmanager);
@@ -54,6 +63,23 @@ public final class ProcessMetrics {
                                 "Rule files with errors. Their last valid version, if any, is still"
                                         + " evaluated.")
                         .register(registry);
+    }
+
+    private static void registerJvm(PrometheusRegistry registry) {
+        JvmThreadsMetrics.builder().register(registry);
+        JvmBufferPoolMetrics.builder().register(registry);
+        JvmClassLoadingMetrics.builder().register(registry);
+        JvmCompilationMetrics.builder().register(registry);
+        JvmGarbageCollectorMetrics.builder().register(registry);
+        JvmMemoryPoolAllocationMetrics.builder().register(registry);
+        JvmMemoryMetrics.builder().register(registry);
+        JvmRuntimeInfoMetric.builder().register(registry);
+        io.prometheus.metrics.instrumentation.jvm.ProcessMetrics.builder().register(registry);
+        // To find that tracking is off, the library would start the whole JMX server.
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.contains("NativeMemoryTracking"))) {
+            JvmNativeMemoryMetrics.builder().register(registry);
+        }
     }
 
     /// Sets the number of quarantined rule files.
