@@ -17,7 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// Arguments: rules, groups, metrics (of 500 series each), the rule file that the members watch,
 /// seconds before and after the kill, and `http://host:port,pid` of each member. The last member is
-/// killed.
+/// killed. With `peer` for the seconds after the kill, the servers are Prometheus servers, and only
+/// their cost is measured.
 public final class RulesInCluster {
     private static final int STEP = 15_000;
     private static final int HISTORY = 24;
@@ -46,6 +47,10 @@ public final class RulesInCluster {
         for (Server member : run.members) {
             member.reload();
         }
+        if (arguments[5].equals("peer")) {
+            run.measurePeer(Integer.parseInt(arguments[4]));
+            return;
+        }
         run.measure("first two evaluations", WARM_UP_SECONDS);
         run.measure("next two evaluations", WARM_UP_SECONDS);
         run.measure("steady", Integer.parseInt(arguments[4]));
@@ -58,10 +63,38 @@ public final class RulesInCluster {
 
     private void measure(String phase, int seconds) throws IOException, InterruptedException {
         Instant start = Instant.now();
+        report("%s, %.2f cores".formatted(phase, cores(seconds)), start);
+    }
+
+    /// Prometheus needs one interval to start all groups, and no other warm-up.
+    private void measurePeer(int seconds) throws IOException, InterruptedException {
+        feed(60);
+        double before = ruleEvaluations();
+        double cores = cores(seconds);
+        System.out.printf(
+                "Prometheus, %.2f cores: %.0f rule evaluations a minute on each server%n",
+                cores, (ruleEvaluations() - before) / members.size() * 60 / seconds);
+    }
+
+    private double ruleEvaluations() throws IOException, InterruptedException {
+        double sum = 0;
+        for (Server member : members) {
+            sum +=
+                    member.get("/metrics")
+                            .lines()
+                            .filter(line -> line.startsWith("prometheus_rule_evaluations_total{"))
+                            .mapToDouble(line ->
+                                    Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                            .sum();
+        }
+        return sum;
+    }
+
+    private double cores(int seconds) throws IOException, InterruptedException {
+        Instant start = Instant.now();
         double before = cpu();
         feed(seconds);
-        double cores = (cpu() - before) / Duration.between(start, Instant.now()).toMillis() * 1e3;
-        report("%s, %.2f cores".formatted(phase, cores), start);
+        return (cpu() - before) / Duration.between(start, Instant.now()).toMillis() * 1e3;
     }
 
     private double cpu() throws IOException {
