@@ -21,9 +21,14 @@ final class Plan implements AutoCloseable {
     /// The objects of one series in a result.
     private static final long RESULT_BYTES = 64;
 
+    /// Rules that share a subexpression take turns at computing it. A plan keeps its series for
+    /// this many evaluations in a row in which another rule does.
+    private static final int MAX_UNUSED_EVALUATIONS = 10;
+
     private final MemoryLease retained;
     private final PlanCaches caches;
     private long peakSeries;
+    private int unusedEvaluations;
     private final Expr expr;
     private final Root root;
     private final List<CachedSelector> selections;
@@ -63,8 +68,14 @@ final class Plan implements AutoCloseable {
     /// input has halved is rebuilt to release memory.
     boolean retain(Budget budget) {
         caches.repeat();
-        peakSeries = Math.max(peakSeries, budget.selectedSeries());
-        return 2 * budget.selectedSeries() >= peakSeries
+        long held = 0;
+        for (CachedSelector selection : selections) {
+            held += selection.shape().size();
+        }
+        peakSeries = Math.max(peakSeries, held);
+        unusedEvaluations = 2 * budget.selectedSeries() >= held ? 0 : unusedEvaluations + 1;
+        return 2 * held >= peakSeries
+                && unusedEvaluations <= MAX_UNUSED_EVALUATIONS
                 && !retained.shouldYield()
                 && retained.tryGrow(Math.max(0, budget.planBytes() - retained.size()));
     }

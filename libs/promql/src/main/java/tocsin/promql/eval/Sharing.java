@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /// Caches the common subexpressions of a rule group for one timestamp.
 ///
@@ -28,7 +30,7 @@ public final class Sharing {
     private final AtomicReference<Tick> last = new AtomicReference<>(new Tick(0, 0));
 
     /// Results of one instant, by expression.
-    private record Tick(long at, long lookback, Map<String, Vector> results) {
+    private record Tick(long at, long lookback, Map<String, Shared> results) {
         private Tick(long at, long lookback) {
             this(at, lookback, new ConcurrentHashMap<>());
         }
@@ -119,26 +121,37 @@ public final class Sharing {
             if (!grid.equals(Grid.instant(run.query().start())) || run.query().steps() != 1) {
                 return node.vector(run, grid);
             }
-            Map<String, Vector> results = results(run);
-            @Nullable Vector known = results.get(key);
-            if (known != null) {
-                metrics.shared();
-                return known;
-            }
-            Vector found = node.vector(run, grid);
-            if (found.values().length <= MAX_VALUES) {
-                results.put(key, found);
-            }
-            return found;
+            return results(run)
+                    .computeIfAbsent(key, _ -> new Shared())
+                    .get(() -> node.vector(run, grid), metrics);
         };
     }
 
-    private Map<String, Vector> results(Run run) {
-        Tick tick = last.get();
-        if (!tick.isOf(run)) {
-            tick = new Tick(run.query().start(), run.lookback());
-            last.set(tick);
+    /// The rules of a group start together, so each waits for the one that computes the result.
+    /// Locks are taken from an expression towards its parts, which rules out a cycle.
+    private static final class Shared {
+        private final ReentrantLock lock = new ReentrantLock();
+        private @Nullable Vector result;
+
+        Vector get(Supplier<Vector> compute, EngineMetrics metrics) {
+            lock.lock();
+            try {
+                if (result != null) {
+                    metrics.shared();
+                    return result;
+                }
+                Vector found = compute.get();
+                result = found.values().length <= MAX_VALUES ? found : null;
+                return found;
+            } finally {
+                lock.unlock();
+            }
         }
-        return tick.results();
+    }
+
+    private Map<String, Shared> results(Run run) {
+        return last.updateAndGet(tick ->
+                        tick.isOf(run) ? tick : new Tick(run.query().start(), run.lookback()))
+                .results();
     }
 }
