@@ -1499,6 +1499,29 @@ final class MissedIncidentsTest {
         assertThat(pagesOf("Host")).containsExactly(pages.split(";"));
     }
 
+    /// The page went out because its source was held. The rewind withdraws it, and has the source
+    /// fire again.
+    @Test
+    void soIsThatOfAnExtraPageWhichItsSourceShouldHaveInhibited() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(50);
+        hold(a, "Site", 0, 50);
+        advanceTo(100);
+        send(a, firing("Host", 100));
+        advanceTo(150);
+
+        a.pipeline.rewound(List.of(firing("Site", 0).endingAt(Instant.MAX)));
+        send(a, firing("Site", 0));
+        send(a, withdrawn("Host", 100));
+        for (int minute = 0; minute < 10; minute++) {
+            world.advance(60);
+            send(a, firing("Site", 0));
+        }
+
+        assertThat(pagesOf("Host")).containsExactly("Host 100", "Host 100-100");
+    }
+
     /// The log loses the muted alert when its group is notified, and its hold keeps it from being
     /// notified again.
     @Test

@@ -184,6 +184,8 @@ final class MemberScenarioTest {
                     CRASHES_AND_SLOW_LAG | 26300048 | 45 | an alert ends just before it is judged again
                     CRASHES_AND_SLOW_LAG | 48200055 | 45 | a series ends in the downtime of its next owner
                     CRASHES_AND_SLOW_LAG | 53050008 | 15 | an alert ends and returns while its flush waits
+                    SLOW_LAG | 76000334 | 45 | an extra page passes a held inhibitor
+                    CRASHES_AND_SLOW_LAG | 76000211 | 45 | a pending sample at the start of a lag
                     CRASHES_AND_LONG_LAG | 60000181 | 45 | a series is rewound before it catches up
                     ALL_DOWN        | 300007 | 15 | a missed evaluation begins a hold
                     ALL_DOWN        | 187013 | 45 | a member loses a group before it has caught up
@@ -201,18 +203,6 @@ final class MemberScenarioTest {
     @Tag("soak")
     void aRangeOfSeedsPassesAtTheSettleCap(Faults faults) {
         seeds().forEach(seed -> assertPassesAtCap(seed, faults, seed % 2 == 0 ? 15 : 45));
-    }
-
-    /// These are faults, which rare-faults.md lists. A fixed one becomes a regression seed.
-    @ParameterizedTest(name = "{0} {1}: {3}")
-    @CsvSource({
-        "SLOW_LAG, 76000334, LATE_RESOLUTION, an extra page of an inhibited alert stays open",
-        "CRASHES_AND_SLOW_LAG, 76000211, WRONG_RECORD, an extra pending sample stays in ALERTS"
-    })
-    @Tag("long")
-    void knownFaultsRemainAtALongSettleTime(Faults faults, long seed, Judge.Kind kind) {
-        assertThat(MemberScenario.runAtCap(seed, faults, Duration.ofSeconds(45)).kinds())
-                .containsExactly(kind);
     }
 
     private static LongStream seeds() {

@@ -125,10 +125,7 @@ public final class HiddenIncidents {
         if (open.isPresent() && !EndTimes.isLate(ended)) {
             parts.rechecks().postpone(ended.fingerprint());
         }
-        // A hold keeps an alert from returning to the log after it was muted.
-        if (EndTimes.isLate(ended)
-                && open.isPresent()
-                && routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())) {
+        if (EndTimes.isLate(ended) && open.isPresent() && mayLoseResolution(ended)) {
             parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
         }
         if (open.filter(stored -> stored.startsAt().isBefore(ended.endsAt())).isEmpty()) {
@@ -140,6 +137,15 @@ public final class HiddenIncidents {
         } else {
             parts.unnotified().add(ended, routesThatLack(ended));
         }
+    }
+
+    /// A hold keeps an alert from returning to the log after it was muted. An extra page may have
+    /// passed a held source, which the same rewind has fire again.
+    private boolean mayLoseResolution(Alert ended) {
+        return routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())
+                || (Period.of(ended).isWithdrawn()
+                        && parts.routing().get().canBeInhibited(ended)
+                        && progress.isOpen(ended));
     }
 
     /// Call it whenever an expiry is noticed, and before a group flushes it. That can be long after
@@ -417,9 +423,12 @@ public final class HiddenIncidents {
         var due = new LinkedHashMap<Target, Set<Fingerprint>>();
         for (Alert alert : ended) {
             var unmuted = new LinkedHashSet<String>();
+            List<String> aboutToMute =
+                    truth.shouldHaveInhibited(alert) ? progress.openRoutes(alert) : List.of();
             for (Route route : routes(alert)) {
                 List<LogKey> muted = mutedKeys(alert, route);
-                if (muted.isEmpty() || truth.mutesEnd(alert, route)) {
+                if ((muted.isEmpty() && !aboutToMute.contains(route.id()))
+                        || truth.mutesEnd(alert, route)) {
                     continue;
                 }
                 unmuted.add(route.id());

@@ -23,7 +23,7 @@ public record DeliveryProgress(
     }
 
     /// The IDs of an alert's routes at which it is open.
-    List<String> openRoutes(Alert alert) {
+    public List<String> openRoutes(Alert alert) {
         return routes(alert, /* open= */ true);
     }
 

@@ -82,14 +82,22 @@ public final class PastMuting {
     }
 
     /// Whether a route muted an incident in its last moment, and so its resolution. An extra page
-    /// has lasted until it was withdrawn.
+    /// has lasted until it was withdrawn. A source that fired at its start should have prevented
+    /// it, and so must not keep it open.
     public boolean mutesEnd(Alert ended, Route route) {
+        boolean extra = Period.of(ended).isWithdrawn();
         Alert incident =
-                Period.of(ended).isWithdrawn()
-                        ? ended.endingAt(Instants.later(ended.endsAt(), ended.updatedAt()))
-                        : ended;
-        return mutedAt(incident.endsAt().minusMillis(1), stretches(incident), incident, route)
-                .isPresent();
+                extra ? ended.endingAt(Instants.later(ended.endsAt(), ended.updatedAt())) : ended;
+        Stream<Muted> inhibitions =
+                inhibitions(incident)
+                        .filter(each -> !extra || each.start().isAfter(ended.startsAt()));
+        List<Muted> stretches = Stream.concat(inhibitions, silences(incident)).toList();
+        return mutedAt(incident.endsAt().minusMillis(1), stretches, incident, route).isPresent();
+    }
+
+    /// Whether an alert is an extra page, and a source fired as it began.
+    public boolean shouldHaveInhibited(Alert ended) {
+        return Period.of(ended).isWithdrawn() && inhibitions(ended).findAny().isPresent();
     }
 
     private List<Muted> stretches(Alert incident) {
