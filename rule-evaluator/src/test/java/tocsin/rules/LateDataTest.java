@@ -16,8 +16,13 @@ import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -101,6 +106,106 @@ class LateDataTest {
                         + " 'sum(host:rate) > 0.9'}");
         passUntil(1100);
         assertThat(pages()).containsExactly("60-");
+    }
+
+    private void push(Labels series, long millis, double value, long arrivalMillis) {
+        var sample = new Sample(series, start.toEpochMilli() + millis, value);
+        cluster.loop.after(Duration.ofMillis(arrivalMillis), () -> cluster.push(List.of(sample)));
+    }
+
+    /// Each window has two samples, so a late one empties the result.
+    @ParameterizedTest
+    @CsvSource({
+        "60, 40, false",
+        "60, 70, false",
+        "60, 115, false",
+        "30, 35, false",
+        "120, 40, false",
+        "60, 20, true",
+        "30, 16, true"
+    })
+    void oneLateScrapeRestartsNoTimer(int interval, int delay, boolean withUp) {
+        for (long second = 0; second < 1200; second += interval) {
+            long arrival = 1_000 * stall(720, 720 + delay).applyAsLong(second);
+            push(REQUESTS, 1_000 * second, 5.0 * second, arrival);
+            if (withUp) {
+                push(Labels.of("__name__", "up"), 1_000 * second, 1, arrival);
+            }
+        }
+        String rule = "{alert: %s, expr: 'rate(requests[%ds]) > 1', for: %ds}";
+        load(
+                rule.formatted("Firing", 2 * interval, 600 - interval)
+                        + ", "
+                        + rule.formatted("Pending", 2 * interval, 900 - interval));
+
+        passUntil(1190);
+
+        assertThat(pages()).containsExactly("600-", "900-");
+        assertThat(member.metric("tocsin_rule_rewinds")).isBetween(1.0, 2.0);
+    }
+
+    /// Like cAdvisor, the exporter reads each container every 10 to 20 s, and reports that time.
+    /// Returns the timestamps.
+    private NavigableSet<Long> scrapeContainer(int id, int interval, LongUnaryOperator arrival) {
+        var random = new SplittableRandom(id);
+        var read = new TreeSet<Long>();
+        for (long at = 0; at < 1_200_000; at += random.nextLong(10_000, 20_000)) {
+            read.add(at);
+        }
+        var arrivals = new TreeMap<Long, Long>();
+        for (long second = 0; second < 1200; second += interval) {
+            arrivals.putIfAbsent(
+                    read.floor(1_000 * second), 1_000 * arrival.applyAsLong(second + 3));
+        }
+        arrivals.forEach((at, arrives) ->
+                push(REQUESTS.with("host", "h" + id), at, Math.min(at, 600_000) / 1e3, arrives));
+        return arrivals.navigableKeySet();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 15, 30, 60})
+    void irregularTimestampsHoldAResolutionOnlyUntilTheNextSample(int interval) {
+        var timestamps = new HashMap<String, NavigableSet<Long>>();
+        for (int id = 0; id < 20; id++) {
+            timestamps.put("h" + id, scrapeContainer(id, interval, PUNCTUAL));
+        }
+        load(
+                "{alert: One, expr: 'rate(requests[5m]) > 0.6', for: 2m}, {alert: All, expr:"
+                        + " 'avg(rate(requests[5m])) > 0.6', for: 2m}");
+
+        passUntil(1190);
+
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+        assertThat(cluster.pager.pages())
+                .hasSize(21)
+                .allSatisfy(page -> {
+                    long end = Duration.between(start, page.end).toMillis();
+                    long next =
+                            timestamps.entrySet().stream()
+                                    .filter(each ->
+                                            page.labels
+                                                    .find("host")
+                                                    .map(each.getKey()::equals)
+                                                    .orElse(true))
+                                    .mapToLong(each -> each.getValue().higher(end))
+                                    .max()
+                                    .orElseThrow();
+                    // An interval of the group, and the 23 s that a sample can take to arrive.
+                    assertThat(page.resolved).isBefore(start.plusMillis(next).plusSeconds(15 + 23));
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {45, 90, 240})
+    void aStallOfIrregularTimestampsResolvesNothing(int length) {
+        for (int id = 0; id < 20; id++) {
+            scrapeContainer(id, 15, stall(240, 240 + length));
+        }
+        load("{alert: Busy, expr: 'rate(requests[90s]) > 0.5', for: 1m}");
+
+        passUntil(590);
+
+        assertThat(pages()).hasSize(20).allMatch(page -> page.endsWith("-"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.PushedExpression.InputSeries;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
@@ -38,11 +39,17 @@ final class TenantInputsTest {
                         new EmbeddedStoreExpressions(engine, () -> Duration.ofMinutes(5))
                                 .compile("load");
 
-        assertThat(load.inputs(load.reads().getFirst(), 20_000, 20_000, stored::equals))
+        assertThat(
+                        load.inputs(
+                                load.reads().getFirst(),
+                                20_000,
+                                20_000,
+                                series -> series.equals(stored) ? Lateness.BEHIND : Lateness.NONE))
                 .containsExactly(
                         new InputSeries(
                                 Labels.of("__name__", "load", "__tenant_id__", "shop"),
                                 0,
+                                Long.MAX_VALUE,
                                 Long.MAX_VALUE));
     }
 }

@@ -13,6 +13,7 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.internal.group.SourceGroups;
@@ -22,7 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -167,11 +168,10 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
         @Override
         public List<InputSeries> inputs(
-                Read read, long since, long at, Predicate<Labels> isArriving)
+                Read read, long since, long at, Function<Labels, Lateness> lateness)
                 throws EvaluationException {
             long horizon = Math.max(engine.lookback().toMillis(), tolerance().toMillis());
             long end = at - read.offset();
-            long gapIsReadFor = read.offset() + Math.min(read.range(), horizon);
             long from = since - read.offset() - horizon;
             var found = new ArrayList<InputSeries>();
             var samples = new SampleBuffer();
@@ -181,12 +181,14 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     // The older samples give the interval of a series that is leaving the lookback.
                     series.read(from - horizon, end, samples);
                     if (samples.size() > 0 && samples.timestamp(samples.size() - 1) > from) {
-                        SeriesLag.Gap gap = SeriesLag.lastGap(samples, end);
-                        long completeFrom =
-                                isArriving.test(series.storedLabels())
-                                        ? Long.MAX_VALUE
-                                        : gap.end() + gapIsReadFor;
-                        found.add(new InputSeries(series.labels(), gap.length(), completeFrom));
+                        found.add(
+                                new SeriesLag(samples)
+                                        .describe(
+                                                series.labels(),
+                                                lateness.apply(series.storedLabels()),
+                                                end,
+                                                read.offset(),
+                                                Math.min(read.range(), horizon)));
                     }
                 }
             } catch (SourceException e) {

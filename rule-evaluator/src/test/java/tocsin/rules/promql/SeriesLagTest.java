@@ -19,6 +19,9 @@ class SeriesLagTest {
                     likewise, with some jitter   | 15.01 45 29.99 60 45 30 | 20 | 20
                     no two are in a row          | 60 225 45 60 60 90 45   | 42 | 42
                     irregular                    | 11 19 17 20 18 17       | 16 |  0
+                    irregular, with a long gap   | 11 19 17 36 18 13       | 35 | 0
+                    irregular, and stalled       | 11 19 17 36 18 13       | 50 | 50
+                    a shift, and then a stall    | 15 15 7 15 15 15        | 16 | 16
                     a restart shifts the scrapes | 15 15 1 15 15 15        | 14 |  0
                     likewise, by very little     | 15 15 0.1 15 15 15      | 14 |  0
                     """)
@@ -32,6 +35,6 @@ class SeriesLagTest {
         }
         long at = time + 1000 * age;
 
-        assertThat(SeriesLag.lastGap(samples, at).length()).as(what).isEqualTo(1000 * lag);
+        assertThat(new SeriesLag(samples).lastGap(at).length()).as(what).isEqualTo(1000 * lag);
     }
 }

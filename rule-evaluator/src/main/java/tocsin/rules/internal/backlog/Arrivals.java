@@ -75,7 +75,7 @@ public final class Arrivals implements ArrivalListener {
     /// Sets the metric names whose series are followed. So is `up`, which shows a backlog in which
     /// all the series that rules read have ended.
     public void watch(Predicate<String> metrics) {
-        isRead = metrics.or("up"::equals);
+        isRead = metrics.or(Backlogs.UP::equals);
     }
 
     /// Call it before samples up to this time are read.

@@ -3,6 +3,7 @@ package tocsin.rules.internal.backlog;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.time.RuleTiming;
 
 import java.time.Duration;
@@ -26,9 +27,15 @@ import java.util.function.Supplier;
 /// by more than two of its intervals. A backlog is due for a rewind when its series is current. A
 /// series whose timestamps are always old has one endless run, with a [SteadyAge]. Its backlog is
 /// due when it has that age again.
+///
+/// A shorter stall can still empty a window of two samples. Its series is due by itself, if the age
+/// has fallen by more than its timestamps can jitter.
 public final class Backlogs {
     /// About 30 MiB, since the labels are the store's. Further series share a run by their name.
     private static final int MAX_SERIES = 200_000;
+
+    /// The metric that a scraper adds to each scrape.
+    static final String UP = "up";
 
     /// Samples arrive in real time if their age changes by at most a tenth of their interval.
     private static final int STEADY_DIVISOR = 10;
@@ -46,6 +53,10 @@ public final class Backlogs {
 
     /// The metrics that have series with a steady age, each with the time that last showed it.
     private final Map<String, Long> oldMetrics = new ConcurrentHashMap<>();
+
+    /// The recent timestamps of late `up` samples. The scraper has set them, so a sample that has
+    /// one of them is late because of its sender, and not because of its exporter.
+    private final Set<Long> lateScrapes = ConcurrentHashMap.newKeySet();
 
     private final long started;
 
@@ -174,7 +185,22 @@ public final class Backlogs {
             return count > 0
                     && timestamp > newest
                     && isCurrent(interval)
-                    && growth(timestamp, now) >= -interval / (state.wasOld() ? STEADY_DIVISOR : 2);
+                    && growth(timestamp, now)
+                            >= -Math.min(
+                                    interval / (state.wasOld() ? STEADY_DIVISOR : 2),
+                                    jitter(interval));
+        }
+
+        /// By how much the age can fall without a stall. A low `max_settle` says that it varies
+        /// little.
+        long jitter(long interval) {
+            long ofExporter =
+                    Math.min(
+                            timing.jitter().toMillis(),
+                            Math.max(2 * maxSettle.get().toMillis(), interval / 2));
+            return lateScrapes.contains(oldest)
+                    ? Math.min(ofExporter, RuleTiming.DEFAULT.settling().batchAge().toMillis())
+                    : ofExporter;
         }
 
         /// By how much a sample is older on arrival than the newest was.
@@ -221,6 +247,12 @@ public final class Backlogs {
                 dueSince.add(lateSince);
                 report(series);
             }
+            if (unreported != null
+                    && isCurrent(interval())
+                    && peakAge - (now - newest) > jitter(interval())) {
+                // The samples stay unreported, because the stall may yet prove to be a backlog.
+                onDue.accept(series, unreported.range());
+            }
             if (lateFrom < started && hasCaughtUp()) {
                 lagStarts.takeInherited(series).ifPresent(Backlogs.this::dueBeforeStart);
             }
@@ -253,6 +285,18 @@ public final class Backlogs {
         /// Whether it has old samples that no rewind has been asked to cover.
         boolean isBehind() {
             return state.wasOld() && unreported != null;
+        }
+
+        Lateness lateness(long offset, long now) {
+            if (unreported == null || lastArrival - newest < offset) {
+                return Lateness.NONE;
+            }
+            if (state.wasOld()) {
+                return Lateness.BEHIND;
+            }
+            return lastArrival >= now - timing.jitter().toMillis()
+                    ? Lateness.JITTER
+                    : Lateness.NONE;
         }
 
         boolean isUnreportedSince(long time) {
@@ -340,6 +384,9 @@ public final class Backlogs {
         if (run == null && !late) {
             return;
         }
+        if (late && labels.get(Labels.METRIC_NAME).equals(UP) && lateScrapes.size() < MAX_SERIES) {
+            lateScrapes.add(timestamp);
+        }
         long now = clock.getAsLong();
         Run before = run;
         if (before != null && before.locked(() -> before.isOverAt(timestamp, now))) {
@@ -369,14 +416,9 @@ public final class Backlogs {
     /// timestamps may then show no gap, although the fold or a recording rule has not seen them.
     ///
     /// @param offset the `query_offset` of the reader, for which younger samples are not late
-    public boolean isArriving(Labels series, long offset, long now) {
+    public Lateness lateness(Labels series, long offset, long now) {
         Run run = runs.get(series);
-        long recent = now - timing.jitter().toMillis();
-        return run != null
-                && run.locked(() ->
-                        run.unreported != null
-                                && run.lastArrival - run.newest >= offset
-                                && (run.state.wasOld() || run.lastArrival >= recent));
+        return run == null ? Lateness.NONE : run.locked(() -> run.lateness(offset, now));
     }
 
     /// The names of the metrics that may have series whose timestamps are always old.
@@ -462,6 +504,7 @@ public final class Backlogs {
         long recent = now - timing.budget().toMillis();
         long horizon = now - timing.reach().toMillis();
         var _ = oldestArriving.take();
+        lateScrapes.removeIf(timestamp -> timestamp < recent);
         oldMetrics.values().removeIf(confirmed -> confirmed < horizon);
         ended.keySet()
                 .removeIf(run -> run.lastArrival < now - 4 * timing.senderSpread().toMillis());

@@ -129,7 +129,7 @@ final class RuleQuery {
                                 open,
                                 alerts,
                                 sampleMillis,
-                                input -> late.isArriving(group, input)),
+                                input -> late.lateness(group, input)),
                         samplesRead(result));
             }
         };

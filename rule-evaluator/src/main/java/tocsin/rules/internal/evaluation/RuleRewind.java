@@ -154,7 +154,7 @@ final class RuleRewind {
     private OverdueInputs overdue(RuleSpec.Alerting spec, Map<Labels, Long> alerts, long at)
             throws EvaluationException {
         return OverdueInputs.find(
-                spec, sources, alerts, List.of(), at, input -> late.isArriving(group, input));
+                spec, sources, alerts, List.of(), at, input -> late.lateness(group, input));
     }
 
     /// Makes the rule continue from the rewind, and adds what its receivers have missed. A rule

@@ -8,7 +8,7 @@ import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /// An expression over a store whose senders push their samples, and may lag. Only such rules
@@ -43,17 +43,18 @@ public interface PushedExpression extends Expression {
 
     /// The series of one selector that were read around `since`, and their gaps up to `at`. Blocks.
     ///
-    /// @param isArriving selects, by their stored labels, series that may lack samples without a
-    ///   gap
+    /// @param lateness of a series, by its stored labels
     /// @throws EvaluationException if the storage fails
-    List<InputSeries> inputs(Read read, long since, long at, Predicate<Labels> isArriving)
+    List<InputSeries> inputs(Read read, long since, long at, Function<Labels, Lateness> lateness)
             throws EvaluationException;
 
     /// A series that a selector reads.
     ///
     /// @param lag the length of its newest gap; 0 if it lacks no sample
     /// @param completeFrom evaluations from this time on read no gap
-    record InputSeries(Labels labels, long lag, long completeFrom) {}
+    /// @param confirmedBefore an alert that ends at or after this time waits for the next sample,
+    ///   which may only be irregular
+    record InputSeries(Labels labels, long lag, long completeFrom, long confirmedBefore) {}
 
     /// The last sample in `(fromExclusive, toInclusive]` of each matching series, including stale
     /// markers. Blocks.

@@ -10,6 +10,7 @@ import tocsin.rules.RuleManager;
 import tocsin.rules.internal.backlog.Arrivals;
 import tocsin.rules.internal.backlog.Backlogs;
 import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
@@ -150,9 +151,9 @@ final class PushedSamples implements LateSamples {
     }
 
     @Override
-    public boolean isArriving(RuleGroup group, Labels series) {
+    public Lateness lateness(RuleGroup group, Labels series) {
         return arrivals.backlogs()
-                .isArriving(series, group.queryOffset().toMillis(), loop.now().toEpochMilli());
+                .lateness(series, group.queryOffset().toMillis(), loop.now().toEpochMilli());
     }
 
     @Override

@@ -2,6 +2,7 @@ package tocsin.rules.internal.state;
 
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
@@ -34,8 +35,8 @@ public interface LateSamples {
     }
 
     /// Whether a backlog of a series may be arriving. Any thread may call it.
-    default boolean isArriving(RuleGroup group, Labels series) {
-        return false;
+    default Lateness lateness(RuleGroup group, Labels series) {
+        return Lateness.NONE;
     }
 
     /// For a past evaluation, the first timestamp of each stored series that it would not have seen

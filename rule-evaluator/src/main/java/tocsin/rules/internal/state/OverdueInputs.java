@@ -4,10 +4,12 @@ import tocsin.labels.Labels;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression.InputSeries;
 import tocsin.rules.internal.group.RuleIndex;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,8 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /// Which of the alerts that have left a rule's result depend on series that lack samples, or whose
 /// backlog is just arriving. A gap counts while a window has it. If the rule can remember the gap,
@@ -42,7 +44,7 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
             Map<Labels, Long> open,
             List<AlertResult> results,
             long at,
-            Predicate<Labels> isArriving)
+            Function<Labels, Lateness> lateness)
             throws EvaluationException {
         var absent = new HashMap<>(open);
         results.forEach(result -> absent.remove(result.labels()));
@@ -55,18 +57,24 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
         boolean remembers =
                 rule.keepFiringFor().isPositive()
                         || sources.stream().anyMatch(RuleIndex.Source::readsAlerts);
-        LongUnaryOperator judgedFrom = left -> remembers ? left : at;
+        long kept = rule.keepFiringFor().toMillis();
+        long latest = Collections.max(absent.values());
+        BiPredicate<Evidence, Long> holds =
+                (evidence, left) ->
+                        evidence.completeFrom() > (remembers ? left : at)
+                                || evidence.confirmedBefore() <= left + kept;
         var alerts = new HashSet<Labels>();
         var arriving = new HashSet<Labels>();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
             List<InputSeries> inputs =
-                    source.expression()
-                            .inputs(source.read(), since - source.delay(), at, isArriving);
+                    source.expression().inputs(source.read(), since - source.delay(), at, lateness);
             List<InputSeries> overdue =
                     inputs.stream()
-                            .filter(input -> input.completeFrom() > judgedFrom.applyAsLong(since))
+                            .filter(input ->
+                                    holds.test(Evidence.of(input), since)
+                                            || holds.test(Evidence.of(input), latest))
                             .toList();
             if (overdue.isEmpty()) {
                 continue;
@@ -75,15 +83,16 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
             List<Labels> waiting =
                     absent.entrySet().stream()
                             .filter(alert ->
-                                    index.completeFrom(alert.getKey().without(ignored))
-                                            > judgedFrom.applyAsLong(alert.getValue()))
+                                    holds.test(
+                                            index.of(alert.getKey().without(ignored)),
+                                            alert.getValue()))
                             .map(Map.Entry::getKey)
                             .toList();
             if (!waiting.isEmpty()) {
                 alerts.addAll(waiting);
                 waiting.stream()
                         .filter(alert ->
-                                index.completeFrom(alert.without(ignored)) == Long.MAX_VALUE)
+                                index.of(alert.without(ignored)).completeFrom() == Long.MAX_VALUE)
                         .forEach(arriving::add);
                 series += overdue.size();
                 lag = overdue.stream().mapToLong(InputSeries::lag).reduce(lag, Math::max);
@@ -104,42 +113,51 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
         return alerts.contains(alert) ? Sender.Input.OVERDUE : Sender.Input.COMPLETE;
     }
 
+    /// The times of [InputSeries], for several series together.
+    private record Evidence(long completeFrom, long confirmedBefore) {
+        static Evidence of(InputSeries input) {
+            return new Evidence(input.completeFrom(), input.confirmedBefore());
+        }
+
+        Evidence and(Evidence other) {
+            return new Evidence(
+                    Math.max(completeFrom, other.completeFrom),
+                    Math.min(confirmedBefore, other.confirmedBefore));
+        }
+    }
+
     /// The series of one selector.
     private static final class Index {
         private final List<InputSeries> inputs;
-        private final long ofAll;
+        private final Evidence ofAll;
 
         /// By an alert's label names, then by those that a series shares, then by their values.
-        private final Map<Set<String>, Map<Set<String>, Map<Labels, Long>>> byNames =
+        private final Map<Set<String>, Map<Set<String>, Map<Labels, Evidence>>> byNames =
                 new HashMap<>();
 
         Index(List<InputSeries> inputs) {
             this.inputs = inputs;
-            this.ofAll =
-                    inputs.stream()
-                            .mapToLong(InputSeries::completeFrom)
-                            .max()
-                            .orElse(Long.MIN_VALUE);
+            this.ofAll = inputs.stream().map(Evidence::of).reduce(Evidence::and).orElseThrow();
         }
 
-        /// From when evaluations read no gap in the series that an alert depends on.
-        long completeFrom(Labels alert) {
+        /// The evidence in the series that an alert depends on.
+        Evidence of(Labels alert) {
             return byNames
                     .computeIfAbsent(alert.toMap().keySet(), this::project)
                     .entrySet()
                     .stream()
                     .map(shared -> shared.getValue().get(alert.retain(shared.getKey())))
                     .filter(Objects::nonNull)
-                    .reduce(Math::max)
+                    .reduce(Evidence::and)
                     .orElse(ofAll);
         }
 
-        private Map<Set<String>, Map<Labels, Long>> project(Set<String> names) {
-            var index = new HashMap<Set<String>, Map<Labels, Long>>();
+        private Map<Set<String>, Map<Labels, Evidence>> project(Set<String> names) {
+            var index = new HashMap<Set<String>, Map<Labels, Evidence>>();
             for (InputSeries input : inputs) {
                 Labels shared = input.labels().retain(names);
                 index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
-                        .merge(shared, input.completeFrom(), Math::max);
+                        .merge(shared, Evidence.of(input), Evidence::and);
             }
             return index;
         }

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
+import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.time.RuleTiming;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
@@ -263,19 +264,21 @@ class BacklogsTest {
     void oneLateSampleShowsThatARecordingRuleMayHaveMissedIt() {
         arrive(100, 118);
 
-        assertThat(backlogs.isArriving(SERIES, 0, 120_000)).isTrue();
-        assertThat(backlogs.isArriving(SERIES, 0, 150_000)).isFalse();
+        assertThat(backlogs.lateness(SERIES, 0, 120_000)).isEqualTo(Lateness.JITTER);
+        assertThat(backlogs.lateness(SERIES, 0, 150_000)).isEqualTo(Lateness.NONE);
     }
 
     @Test
     void oldSamplesCountAsArrivingUntilTheyAreDue() {
         arrive(600, 700);
-        assertThat(backlogs.isArriving(SERIES, 0, 800_000)).isTrue();
-        assertThat(backlogs.isArriving(SERIES, 120_000, 800_000)).as("with an offset").isFalse();
+        assertThat(backlogs.lateness(SERIES, 0, 800_000)).isEqualTo(Lateness.BEHIND);
+        assertThat(backlogs.lateness(SERIES, 120_000, 800_000))
+                .as("with an offset")
+                .isEqualTo(Lateness.NONE);
 
         catchUp(600, 800);
 
-        assertThat(backlogs.isArriving(SERIES, 0, 800_000)).isFalse();
+        assertThat(backlogs.lateness(SERIES, 0, 800_000)).isEqualTo(Lateness.NONE);
     }
 
     /// Another series delivers its backlog at once.
@@ -353,10 +356,25 @@ class BacklogsTest {
         assertThat(due).hasSize(1);
     }
 
-    @Test
-    void jitterIsNoBacklog() {
+    /// The first row is a known limit: an exporter's own timestamp can be as old.
+    @ParameterizedTest
+    @CsvSource({"25, 601, 0", "25, 600, 1", "40, 601, 1"})
+    void oneLateSampleIsDueWithTheNextUnlessItMayBeJitter(int delay, long scraped, int reported) {
+        arrive(600, 600 + delay);
+        backlogs.arrived(
+                Labels.of("__name__", "up"), 1_000 * scraped, true, () -> 1_000L * (600 + delay));
+
+        arrive(660, 660);
+        arrive(720, 720);
+
+        assertThat(due).hasSize(reported);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 30, 60})
+    void jitterIsNoBacklog(int interval) {
         var random = new Random(1);
-        for (long scrape = 30; scrape < 24 * HOUR; scrape += 15) {
+        for (long scrape = 30; scrape < 24 * HOUR; scrape += interval) {
             arrive(scrape - random.nextInt(21), scrape + random.nextInt(6));
         }
         backlogs.sweep(Long.MAX_VALUE);
