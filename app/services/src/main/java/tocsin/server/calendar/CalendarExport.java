@@ -1,5 +1,7 @@
 package tocsin.server.calendar;
 
+import net.fortuna.ical4j.util.Strings;
+
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Shift;
 
@@ -64,9 +66,10 @@ public final class CalendarExport {
     }
 
     private static String escaped(String value) {
-        return value.replaceAll("[\\\\;,]", "\\\\$0").replaceAll("\\p{Cntrl}", " ");
+        return Strings.escape(value.replaceAll("\\p{Cntrl}", " "));
     }
 
+    /// ical4j's `FoldingWriter` counts characters, but the limit of RFC 5545 is in bytes.
     private void lines(String... lines) {
         for (String line : lines) {
             int bytes = 0;
