@@ -1,6 +1,7 @@
 package tocsin.simulation;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
@@ -21,8 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Compares what receivers got with the incidents of the plain fold. It knows only the route
@@ -161,6 +164,59 @@ final class Judge {
         return violations;
     }
 
+    /// Call it after [#violations].
+    PageTimes pageTimes() {
+        var margins = new TreeMap<String, Duration>();
+        var notified = new TreeMap<String, Instant>();
+        var opened = new TreeMap<String, Instant>();
+        for (Incident incident : incidents) {
+            for (String receiver : receiversOf(incident.labels())) {
+                Duration delay = delayOf(receiver);
+                Optional<Instant> due =
+                        notifiableFrom(incident, delay)
+                                .filter(from -> deadline(from, delay).isBefore(end));
+                if (due.isPresent()) {
+                    String key = incident + " at " + receiver;
+                    margins.put(
+                            key, Collections.max(List.of(Floor.MARGIN, groupIntervalOf(receiver))));
+                    // A page is not due while it should be inhibited.
+                    firstNotified(incident, receiver)
+                            .ifPresent(at -> notified.put(key, Instants.later(at, due.get())));
+                    pagesOf(incident, receiver).stream()
+                            .filter(page -> page.closed().isAfter(incident.start()))
+                            .map(Page::opened)
+                            .min(Comparator.naturalOrder())
+                            .ifPresent(at -> opened.put(key, at));
+                }
+            }
+        }
+        return new PageTimes(
+                margins, notified, opened, pages.stream().filter(this::isExtra).count());
+    }
+
+    private Optional<Instant> firstNotified(Incident incident, String receiver) {
+        Predicate<Entry> firing =
+                alert ->
+                        alert.labels().equals(incident.labels())
+                                && alert.end().isEmpty()
+                                && alert.start().isBefore(incident.end());
+        return received.stream()
+                .filter(each ->
+                        each.receiver().equals(receiver) && each.alerts().stream().anyMatch(firing))
+                .map(Received::at)
+                .filter(incident.start()::isBefore)
+                .findFirst();
+    }
+
+    private boolean isExtra(Page page) {
+        Entry first = page.first();
+        return incidents.stream()
+                .noneMatch(each ->
+                        each.labels().equals(first.labels())
+                                && !each.start().isAfter(first.start())
+                                && each.end().isAfter(first.start()));
+    }
+
     private static List<String> receiversOf(Labels alert) {
         return alert.get(TeamStory.LABEL).isEmpty()
                 ? List.of("fast", "default")
@@ -169,7 +225,11 @@ final class Judge {
 
     /// The longest time in which a receiver need not see a change.
     private Duration delayOf(String receiver) {
-        return slack.plusSeconds(receiver.equals("fast") ? 5 : 300);
+        return slack.plus(groupIntervalOf(receiver));
+    }
+
+    private static Duration groupIntervalOf(String receiver) {
+        return Duration.ofSeconds(receiver.equals("fast") ? 5 : 300);
     }
 
     private void collectPages() {
@@ -208,13 +268,16 @@ final class Judge {
         pages.addAll(open.values());
     }
 
+    private List<Page> pagesOf(Incident incident, String receiver) {
+        return pages.stream()
+                .filter(page ->
+                        page.receiver().equals(receiver)
+                                && page.first().labels().equals(incident.labels()))
+                .toList();
+    }
+
     private void check(Incident incident, String receiver) {
-        List<Page> ofAlert =
-                pages.stream()
-                        .filter(page ->
-                                page.receiver().equals(receiver)
-                                        && page.first().labels().equals(incident.labels()))
-                        .toList();
+        List<Page> ofAlert = pagesOf(incident, receiver);
         Duration delay = delayOf(receiver);
         checkNotified(incident, receiver, ofAlert);
         // What a long lag has resolved must page again if it still fires afterwards.

@@ -52,9 +52,9 @@ final class MemberScenario {
     /// The run goes on for this long after the last evaluation that is judged.
     private static final Duration AFTERWARDS = Duration.ofSeconds(25);
 
-    private static final Duration TOLERANCE = Duration.ofMinutes(5);
+    static final Duration TOLERANCE = Duration.ofMinutes(5);
     private static final String SETTINGS =
-            "{scopes: {label: tenant}, evaluation: {max_settle: %ds}}";
+            "{scopes: {label: tenant}, evaluation: {max_settle: %ds, late_data_tolerance: %ds}}";
 
     /// Their small delays recur, and so count as the usual age of samples.
     private static final Set<Faults> RAISE_SETTLE =
@@ -126,6 +126,10 @@ final class MemberScenario {
         Faults(Kind kind) {
             untidy = Optional.of(kind);
         }
+
+        boolean isFaultless() {
+            return this == NONE || untidy.isPresent();
+        }
     }
 
     /// The result of a run.
@@ -133,7 +137,10 @@ final class MemberScenario {
     /// @param notifications all that the receivers got, in order
     /// @param trace the rules, the faults and the reference, for a failure's message
     record Verdict(
-            List<Judge.Violation> violations, List<Judge.Received> notifications, String trace) {
+            List<Judge.Violation> violations,
+            List<Judge.Received> notifications,
+            PageTimes pages,
+            String trace) {
         Set<Judge.Kind> kinds() {
             return violations.stream()
                     .map(Judge.Violation::kind)
@@ -167,25 +174,26 @@ final class MemberScenario {
     }
 
     static Verdict run(long seed, Faults faults) {
-        return run(seed, faults, Optional.empty());
+        return run(seed, faults, Optional.empty(), TOLERANCE);
     }
 
     /// Likewise, but one more sender keeps the settle time at this `max_settle`, as cAdvisor does.
     static Verdict runAtCap(long seed, Faults faults, Duration maxSettle) {
-        return run(seed, faults, Optional.of(maxSettle));
+        return run(seed, faults, Optional.of(maxSettle), TOLERANCE);
     }
 
-    private static Verdict run(long seed, Faults faults, Optional<Duration> reachedCap) {
+    static Verdict run(
+            long seed, Faults faults, Optional<Duration> reachedCap, Duration tolerance) {
         var scenario = new MemberScenario(seed);
         try (var _ = scenario.cluster) {
-            return scenario.run(faults, reachedCap);
+            return scenario.run(faults, reachedCap, tolerance);
         }
     }
 
-    private Verdict run(Faults faults, Optional<Duration> reachedCap) {
+    private Verdict run(Faults faults, Optional<Duration> reachedCap, Duration tolerance) {
         reachedCap.ifPresent(this::keepSettleAtItsCap);
         Duration cap = reachedCap.orElse(MAX_SETTLE);
-        String settings = SETTINGS.formatted(cap.toSeconds());
+        String settings = SETTINGS.formatted(cap.toSeconds(), tolerance.toSeconds());
         cluster.setup.configuration = SimSetup.configuration(ROUTES, settings, "groups: []");
         cluster.startAll();
         NavigableMap<Instant, List<Sample>> visible =
@@ -217,18 +225,17 @@ final class MemberScenario {
                         .map(kind -> kind.settle)
                         .or(() -> reachedCap)
                         .orElse(RAISE_SETTLE.contains(faults) ? MAX_SETTLE : BATCHING);
-        List<Judge.Violation> violations =
-                new ArrayList<>(
-                        new Judge(
-                                        oracle.incidents,
-                                        disturbances,
-                                        (alert, at) -> lackedWithoutEvidence(alert, at, settle),
-                                        received,
-                                        settle,
-                                        TOLERANCE,
-                                        end)
-                                .violations());
-        if (faults == Faults.NONE || faults.untidy.isPresent()) {
+        var judge =
+                new Judge(
+                        oracle.incidents,
+                        disturbances,
+                        (alert, at) -> lackedWithoutEvidence(alert, at, settle),
+                        received,
+                        settle,
+                        tolerance,
+                        end);
+        var violations = new ArrayList<>(judge.violations());
+        if (faults.isFaultless()) {
             cluster.live().values().stream()
                     .filter(member -> member.counter("tocsin_rule_rewinds") > 0)
                     .findFirst()
@@ -245,7 +252,10 @@ final class MemberScenario {
                                         new Judge.Violation(
                                                 Judge.Kind.WRONG_RECORD, name + ": " + line))));
         return new Verdict(
-                violations, received, workload + lines(disturbances) + lines(oracle.incidents));
+                violations,
+                received,
+                judge.pageTimes(),
+                workload + lines(disturbances) + lines(oracle.incidents));
     }
 
     /// Whether that holds on any member. The second after the settle time covers its margin and the

@@ -10,9 +10,11 @@ import tocsin.simulation.MemberScenario.Faults;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /// Shows that [MemberScenario] can fail. Each case empties one method of the product, and runs a
-/// seed that [MemberScenarioTest] shows to pass with the method intact.
+/// seed that [MemberScenarioTest] shows to pass with the method intact. The mechanisms for late
+/// data have [LateDataScripts] instead, because a seed may cease to reach them.
 @Tag("long")
 final class PlantedFaultTest {
     @ParameterizedTest(name = "{0}")
@@ -28,16 +30,29 @@ final class PlantedFaultTest {
                     mesh        | mesh.MapReplica#receive                      | NONE            | 0 | DUPLICATE
                     """)
     void theScenarioFindsAFaultIn(
-            String part, String method, Faults faults, long seed, String kinds)
-            throws ReflectiveOperationException {
-        var loader = new EmptiedMethodLoader("tocsin." + method);
-
-        @SuppressWarnings("unchecked")
-        var run =
-                (BiFunction<String, Long, List<String>>)
-                        loader.loadClass(Violations.class.getName()).getConstructor().newInstance();
+            String part, String method, Faults faults, long seed, String kinds) {
+        BiFunction<String, Long, List<String>> run =
+                new EmptiedMethodLoader(method).create(Violations.class);
 
         assertThat(run.apply(faults.name(), seed)).as(part).contains(kinds.split(" "));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RIVAL_STATE     | rules.internal.replicated.RivalChanges#follow        | +High       | +High -High +High
+                    RESTART_IN_LAG  | rules.internal.backlog.LagStarts#fellBehind          | +High -High | ''
+                    OLD_SPIKE       | rules.internal.backlog.SteadyAge#isKnown             | ''          | +High -High
+                    STALE_INHIBITOR | pipeline.internal.late.hidden.HiddenIncidents#search | +High -High | ''
+                    """)
+    void aScriptNeedsItsMechanism(String script, String method, String intact, String without) {
+        UnaryOperator<String> faulty =
+                new EmptiedMethodLoader(method).create(LateDataScripts.class);
+
+        assertThat(new LateDataScripts().apply(script)).as("the control").isEqualTo(intact);
+        assertThat(faulty.apply(script)).as("without %s", method).isEqualTo(without);
     }
 
     /// Runs a seed with the classes of its own loader, so it takes and returns only the JDK's
