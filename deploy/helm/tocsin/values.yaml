@@ -9,6 +9,8 @@ minReadySeconds: null
 
 # Replaces the release's name in the names of objects. It cannot change after the install.
 fullnameOverride: ""
+# `helm template` and Argo CD need this with fullnameOverride. It confirms that the release has no members under another name.
+fullnameConfirmed: false
 
 image:
   repository: tocsin

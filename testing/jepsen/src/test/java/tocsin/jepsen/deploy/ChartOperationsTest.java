@@ -73,7 +73,9 @@ class ChartOperationsTest {
         Path values =
                 file(
                         Files.readString(DEPLOY.resolve("trial/secured.yaml"))
-                                + "fullnameOverride: pager\ncluster: {generateSecret: true}");
+                                + "fullnameOverride: pager\n"
+                                + "fullnameConfirmed: true\n"
+                                + "cluster: {generateSecret: true}");
         assertThat(
                         text(CHART, "original", values)
                                 .lines()
@@ -188,6 +190,7 @@ class ChartOperationsTest {
                 "service: {type: Nodeport}|type",
                 "service: {nodePort: 30903}|needs service.type",
                 "fullnameOverride: My_Pager|fullnameOverride",
+                "fullnameOverride: pager|empty volumes",
                 "backup: {enabled: true, keep: 0}|keep",
                 "{backup: {enabled: true}, webConfig: {basic_auth_users: {a: b}}}|httpConfigSecret"
             })
