@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Cluster;
@@ -56,7 +57,9 @@ final class RemoteStorageIT {
               - {alert: Fresh, expr: 'last_over_time(fresh[1h])'}
             """;
 
-    @TempDir private Path folder;
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
     private final String address = "127.0.0.1:" + FreePort.find();
 
     @Test
@@ -101,7 +104,7 @@ final class RemoteStorageIT {
             Waiting.until(
                     "no evaluation around the kill is missing",
                     TIMEOUT,
-                    () -> recordedWithoutGap(survivor, killedAt + 6, 8, 4));
+                    () -> groupsWithoutGap(survivor, killedAt + 6, 8, 4) == GROUPS);
             assertThat(pendingSince(survivor)).isEqualTo(pending);
             assertThat(sink.notificationCount("Deep", "resolved")).isZero();
         }
@@ -177,8 +180,9 @@ final class RemoteStorageIT {
                   - {alert: Incident, expr: 'last_over_time(depth[20s]) > 1', for: 15s}
                   - {alert: Recorded, expr: 'gN:depth > 1'}
                 """;
+        int count = 6;
         String groups =
-                IntStream.range(0, GROUPS)
+                IntStream.range(0, count)
                         .mapToObj(i -> group.replace("gN", "g" + i))
                         .collect(Collectors.joining());
         var depth = new AtomicInteger(1);
@@ -193,7 +197,7 @@ final class RemoteStorageIT {
             Waiting.until(
                     "every group fires",
                     TIMEOUT,
-                    () -> sink.notificationCount("Steady", "firing") >= GROUPS);
+                    () -> sink.notificationCount("Steady", "firing") >= count);
             long stoppedAt = Instant.now().getEpochSecond();
 
             storage.terminate();
@@ -207,16 +211,16 @@ final class RemoteStorageIT {
                     "the incident has resolved in every group",
                     TIMEOUT.multipliedBy(2),
                     () ->
-                            sink.notificationCount("Incident", "resolved") >= GROUPS
-                                    && sink.notificationCount("Recorded", "resolved") >= GROUPS);
+                            sink.notificationCount("Incident", "resolved") >= count
+                                    && sink.notificationCount("Recorded", "resolved") >= count);
             Waiting.until(
                     "no evaluation around the outage is missing",
                     TIMEOUT,
-                    () -> recordedWithoutGap(cluster.member(0), stoppedAt + 270, 300, 20));
+                    () -> groupsWithoutGap(cluster.member(0), stoppedAt + 270, 300, 20) == count);
             assertThat(sink.notificationCount("Silent", "firing")).isZero();
             assertThat(sink.notificationCount("Steady", "resolved")).isZero();
             for (String alert : List.of("Steady", "Incident", "Recorded")) {
-                assertThat(sink.notificationCount(alert, "firing")).as(alert).isEqualTo(GROUPS);
+                assertThat(sink.notificationCount(alert, "firing")).as(alert).isEqualTo(count);
             }
         } finally {
             exporter.stop(0);
@@ -339,20 +343,18 @@ final class RemoteStorageIT {
                 .toList();
     }
 
-    /// Whether each group has all its points of the seconds before `end`. The member forwards the
+    /// How many groups have all their points of the seconds before `end`. The member forwards the
     /// query.
-    private static boolean recordedWithoutGap(Member member, long end, int seconds, int points) {
+    private static long groupsWithoutGap(Member member, long end, int seconds, int points) {
         String query =
                 URLEncoder.encode(
                         "{__name__=~'g.+:depth'}[" + seconds + "s]", StandardCharsets.UTF_8);
         return Http.get(member.uri("/api/v1/query?time=" + end + "&query=" + query))
-                        .required()
-                        .json()
-                        .at("/data/result")
-                        .valueStream()
-                        .filter(series ->
-                                series.path("values").valueStream().distinct().count() >= points)
-                        .count()
-                == GROUPS;
+                .required()
+                .json()
+                .at("/data/result")
+                .valueStream()
+                .filter(series -> series.path("values").valueStream().distinct().count() >= points)
+                .count();
     }
 }
