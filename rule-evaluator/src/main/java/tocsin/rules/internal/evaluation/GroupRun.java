@@ -32,6 +32,11 @@ public final class GroupRun {
     private final BitSet begun = new BitSet();
     private final BitSet done = new BitSet();
 
+    /// The rules that only wait for a shared storage, and no longer count as running.
+    private final BitSet writing = new BitSet();
+
+    private final ResultWriter writer;
+
     /// The alerting rules that have begun and sent nothing yet, each with its result if it has one.
     private final NavigableMap<Integer, Optional<Runnable>> unsent = new TreeMap<>();
 
@@ -53,6 +58,7 @@ public final class GroupRun {
         this.late = late;
         this.tick = tick;
         this.onFinish = onFinish;
+        this.writer = new ResultWriter(group, context);
         this.cutOff =
                 late.cutOffSince().isPresent()
                         && group.rules().stream().anyMatch(Rule::alertsOnPushedSamples);
@@ -129,6 +135,9 @@ public final class GroupRun {
             }
         }
         ready.forEach(this::begin);
+        if (running == 0) {
+            writer.flush();
+        }
         if (running == 0 && done.cardinality() == group.rules().size()) {
 
             onFinish.accept(this);
@@ -146,7 +155,15 @@ public final class GroupRun {
 
     private void begin(int index) {
         Rule rule = group.rules().get(index);
-        new RuleRun(group, rule, tick, context, late, () -> isPermitted(rule), () -> ended(index))
+        new RuleRun(
+                        group,
+                        rule,
+                        tick,
+                        context,
+                        late,
+                        () -> isPermitted(rule),
+                        write -> write(index, write),
+                        () -> ended(index))
                 .start(apply -> queried(index, apply));
     }
 
@@ -163,14 +180,29 @@ public final class GroupRun {
         }
     }
 
+    private void write(int index, ResultWriter.Write write) {
+        writer.add(write);
+        if (group.isShared()) {
+            writing.set(index);
+            release();
+            pump();
+        }
+    }
+
     private void ended(int index) {
         unsent.remove(index);
         sendInOrder();
         done.set(index);
+        if (!writing.get(index)) {
+            release();
+        }
+        pump();
+    }
+
+    private void release() {
         running--;
         if (running > 0) {
             context.permits().giveBack();
         }
-        pump();
     }
 }

@@ -11,6 +11,7 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
+import tocsin.rules.SampleSink.Receipt;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.EvaluationHistory;
@@ -33,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One evaluation of one rule. The query and the write run off the rules loop; state changes happen
@@ -48,6 +50,7 @@ final class RuleRun {
     private final RuleContext context;
     private final LateSamples late;
     private final BooleanSupplier permitted;
+    private final Consumer<ResultWriter.Write> writer;
     private final Runnable done;
     private final MemoryLease memory;
     private final long sampleMillis;
@@ -55,6 +58,10 @@ final class RuleRun {
     private final long startedNanos;
     private OptionalLong samplesIn = OptionalLong.empty();
     private boolean overtaken;
+
+    /// The duration up to a write that other rules share.
+    private Optional<Duration> ownTime = Optional.empty();
+
     private boolean outOfMemory;
 
     RuleRun(
@@ -64,7 +71,9 @@ final class RuleRun {
             RuleContext context,
             LateSamples late,
             BooleanSupplier permitted,
+            Consumer<ResultWriter.Write> writer,
             Runnable done) {
+        this.writer = writer;
         this.permitted = permitted;
         this.group = group;
         this.rule = rule;
@@ -235,33 +244,17 @@ final class RuleRun {
         }
         if (batch.isEmpty() || (tick.again() && rule.state().isStored(tick.slot()))) {
             // A task of its own keeps the stack flat in a large group.
-            context.loop().execute(() -> written(live, List.of()));
+            context.loop().execute(() -> written(live, Receipt.of(List.of())));
             return;
         }
-        offLoop(() -> {
-            List<Refused> refused = append(batch);
-            return () -> written(live, refused);
-        });
-    }
-
-    private SampleSink results() {
-        return context.sinkOf(group.spec(), group.isShadow());
-    }
-
-    private List<Refused> append(List<Sample> batch) {
-        try {
-            return results().append(batch);
-        } catch (RuntimeException e) {
-            LOG.atError()
-                    .addKeyValue("group", group.spec().key())
-                    .setCause(e)
-                    .log("Writing rule results failed");
-            Sample first = batch.getFirst();
-            return List.of(new Refused(first, SampleSink.Reason.LIMIT, e.toString()));
+        if (group.isShared()) {
+            ownTime = Optional.of(took());
         }
+        writer.accept(new ResultWriter.Write(rule, batch, receipt -> written(live, receipt)));
     }
 
-    private void written(Set<Labels> series, List<Refused> refused) {
+    private void written(Set<Labels> series, Receipt receipt) {
+        List<Refused> refused = receipt.refused();
         @Nullable Refused first =
                 refused.stream().filter(one -> matters(one)).findFirst().orElse(null);
         if (first != null) {
@@ -290,9 +283,26 @@ final class RuleRun {
             rule.state().forgetSeries();
         }
         rule.state().succeeded(tick.slot(), took, series.size());
-        note(series.size(), "");
+        Optional<String> problem = problemOf(receipt).filter(_ -> !series.isEmpty());
+        rule.state().lastWrite(receipt);
+        if (problem.isPresent()) {
+            context.metrics().ruleFailed(group.key());
+            rule.state().notStored(problem.get());
+        }
+        note(series.size(), problem.orElse(""));
         context.metrics().ruleTook(took);
         end();
+    }
+
+    /// A response that comes too late for one evaluation shows in the next. The samples of a
+    /// repeated evaluation may be rejected because they exist.
+    private Optional<String> problemOf(Receipt receipt) {
+        if (tick.again()) {
+            return Optional.empty();
+        }
+        return receipt.settled().isDone()
+                ? receipt.problem().get()
+                : receipt.problem().get().or(rule.state().lastWrite().problem());
     }
 
     private void end() {
@@ -385,6 +395,7 @@ final class RuleRun {
     }
 
     private Duration took() {
-        return Duration.ofNanos(context.loop().monotonicNanos() - startedNanos);
+        return ownTime.orElseGet(
+                () -> Duration.ofNanos(context.loop().monotonicNanos() - startedNanos));
     }
 }

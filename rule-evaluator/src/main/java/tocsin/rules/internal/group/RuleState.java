@@ -5,11 +5,13 @@ import tocsin.labels.Labels;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleHealth;
+import tocsin.rules.SampleSink.Receipt;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,6 +27,8 @@ public final class RuleState implements Cloneable {
     private Instant writtenFor = Instant.MIN;
     private RuleHealth health = RuleHealth.UNKNOWN;
     private String lastError = "";
+    private boolean failed;
+    private Receipt lastWrite = Receipt.of(List.of());
     private Optional<Instant> lastEvaluation = Optional.empty();
     private Duration lastDuration = Duration.ZERO;
     private int lastSeries;
@@ -290,6 +294,7 @@ public final class RuleState implements Cloneable {
         backoff = Optional.empty();
         lastSeries = series;
         health = RuleHealth.OK;
+        failed = false;
         lastError = "";
         lastEvaluation = Optional.of(at);
         lastDuration = took;
@@ -312,8 +317,28 @@ public final class RuleState implements Cloneable {
         backoff = Optional.empty();
         fresh = false;
         health = RuleHealth.ERROR;
+        failed = true;
         lastError = error;
         lastEvaluation = Optional.of(at);
         lastDuration = took;
+    }
+
+    /// Whether its last evaluation on this member gave no result.
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    /// Records that a remote storage lacks the results of a successful evaluation.
+    public void notStored(String error) {
+        health = RuleHealth.ERROR;
+        lastError = error;
+    }
+
+    public Receipt lastWrite() {
+        return lastWrite;
+    }
+
+    public void lastWrite(Receipt receipt) {
+        lastWrite = receipt;
     }
 }

@@ -1,7 +1,6 @@
 package tocsin.rules.internal.schedule;
 
 import tocsin.cluster.ClusterTiming;
-import tocsin.rules.RuleHealth;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.evaluation.GroupEvaluator;
 import tocsin.rules.internal.evaluation.GroupRun;
@@ -507,7 +506,7 @@ final class GroupScheduler
 
     private Set<Rule> failedRules() {
         return group.rules().stream()
-                .filter(rule -> rule.state().health() == RuleHealth.ERROR)
+                .filter(rule -> rule.state().hasFailed())
                 .collect(Collectors.toSet());
     }
 
@@ -541,7 +540,7 @@ final class GroupScheduler
 
     /// Queries that fail slowly can keep one evaluation running until the storage is back.
     private boolean outlastedOutage(GroupRun run, Set<Rule> retried) {
-        return retried.stream().anyMatch(rule -> rule.state().health() != RuleHealth.ERROR)
+        return retried.stream().anyMatch(rule -> !rule.state().hasFailed())
                 && (overruns > 0 || run.took().compareTo(context.timing().outage().margin()) > 0);
     }
 
@@ -549,7 +548,7 @@ final class GroupScheduler
     private void awaitStorage(GroupRun run) {
         Rule failed =
                 group.rules().stream()
-                        .filter(rule -> rule.state().health() == RuleHealth.ERROR)
+                        .filter(rule -> rule.state().hasFailed())
                         .findFirst()
                         .orElseThrow();
         outage.down(failed, failed.state().lastError());
