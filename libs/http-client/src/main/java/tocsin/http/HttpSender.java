@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -123,13 +124,13 @@ public final class HttpSender {
     ///
     /// @throws IOException also if the response exceeds the size limit
     public Whole whole(Request request) throws IOException, InterruptedException {
-        return complete(exchange(request, Purpose.CALL), secrets(request.url(), true));
+        return complete(exchange(request, Purpose.CALL), () -> secrets(request.url(), true));
     }
 
     /// Like [#whole], for a request that is safe to repeat. Like a `GET`, it is sent once more if
     /// the connection is lost before the response begins.
     public Whole query(Request request) throws IOException, InterruptedException {
-        return complete(exchange(request, Purpose.QUERY), secrets(request.url(), true));
+        return complete(exchange(request, Purpose.QUERY), () -> secrets(request.url(), true));
     }
 
     /// Like [#whole], for a response of any duration from a URL whose path and query are not
@@ -148,10 +149,10 @@ public final class HttpSender {
                         : network.rules().limits().whole();
         return complete(
                 exchange(request, new Policy(Duration.ZERO, idle, Purpose.CALL, sink)),
-                secrets(request.url(), false));
+                () -> secrets(request.url(), false));
     }
 
-    private Whole complete(Exchange.Raw raw, Redaction redaction) throws IOException {
+    private Whole complete(Exchange.Raw raw, Supplier<Redaction> redaction) throws IOException {
         IOException broken = raw.broken();
         if (broken != null) {
             throw broken;
@@ -169,7 +170,7 @@ public final class HttpSender {
                 later == null ? "" : later,
                 raw.status() < MULTIPLE_CHOICES
                         ? raw.body()
-                        : redaction.of(raw.text()).getBytes(StandardCharsets.UTF_8));
+                        : redaction.get().of(raw.text()).getBytes(StandardCharsets.UTF_8));
     }
 
     /// What to hide in an error page, which may repeat the request. The path and the query are
