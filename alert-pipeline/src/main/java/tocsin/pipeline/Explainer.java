@@ -23,6 +23,7 @@ import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
+import tocsin.oncall.internal.Deliveries;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.StepPages;
@@ -444,10 +445,46 @@ final class Explainer {
         DeliveryStatus sent = sent(key, sentAt.get());
         return acknowledgement()
                 .map(text -> sent.and("not repeated: " + text))
-                .orElseGet(() ->
-                        sent.withOutlook(
-                                "will repeat at the first flush after "
-                                        + time(sentAt.get().plus(group.route().repeatInterval()))));
+                .orElseGet(() -> sent.withOutlook(repeat(group, key.receiver(), sentAt.get())));
+    }
+
+    /// Only the route's own receiver always gets repeats. Others do while a step or a failure leads
+    /// to them.
+    private String repeat(Membership group, String receiver, Instant sentAt) {
+        String primary = group.route().receiver();
+        Reach reach = steps().reach();
+        Instant regular = sentAt.plus(group.route().repeatInterval());
+        List<Page> due =
+                start(group).stream()
+                        .flatMap(start ->
+                                steps().chain(group.key(), primary, start).due(now).stream())
+                        .filter(page -> page.receiver().equals(receiver))
+                        .toList();
+        Optional<Instant> byStep =
+                due.stream()
+                        .flatMap(page -> page.next(now).stream())
+                        .filter(regular::isAfter)
+                        .min(Comparator.naturalOrder());
+        String promise =
+                byStep.map(at -> "will repeat at " + time(at) + " unless acknowledged")
+                        .orElse("will repeat at the first flush after " + time(regular));
+        if (receiver.equals(primary)) {
+            return promise;
+        }
+        if (due.isEmpty()) {
+            return reach.fallback(primary).filter(to -> to.receiver().equals(receiver)).isPresent()
+                    ? "will repeat only while " + primary + " cannot be notified"
+                    : "will not repeat: no longer on call, or no step leads there now";
+        }
+        Instant next = byStep.orElse(regular);
+        boolean endsBefore =
+                due.stream().allMatch(page -> page.cause() instanceof Page.OnCall)
+                        && reach
+                                .of(primary, start(group).orElse(now), next, Deliveries.WORKING)
+                                .pages()
+                                .stream()
+                                .noneMatch(page -> page.receiver().equals(receiver));
+        return endsBefore ? "will not repeat: the shift ends before " + time(next) : promise;
     }
 
     private DeliveryStatus awaitingFlush(Membership group, LogKey key, Instant at) {

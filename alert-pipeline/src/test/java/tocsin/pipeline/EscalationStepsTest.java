@@ -402,6 +402,22 @@ final class EscalationStepsTest {
     }
 
     @Test
+    void explainPromisesNoRepeatAfterTheEndOfAShift() {
+        rotate(100, "ana", "ben");
+        steps = List.of(schedule(0, false));
+        Member member = start("a");
+        Alert alert = fire(member, "1");
+        world.advance(120);
+        assertThat(World.ears(member, alert))
+                .filteredOn(each -> each.place().startsWith("ana"))
+                .singleElement()
+                .extracting(Explanation.Ear::why)
+                .asString()
+                .startsWith("Sent to ana")
+                .contains("will not repeat: no longer on call");
+    }
+
+    @Test
     void explainAndTheHistoryNameThePeople() {
         rotate(3_600, "ana", "ben");
         steps = List.of(schedule(0, false), schedule(200, true));
