@@ -34,7 +34,9 @@ public record Rejection(Instant at, Reason reason, Labels labels, boolean exact,
                 && reason != Reason.RELOAD_FAILED
                 && reason != Reason.FILE_QUARANTINED
                 && reason != Reason.UPLOAD_REJECTED
-                && reason != Reason.RULE_REMOVED;
+                && reason != Reason.RULE_REMOVED
+                && reason != Reason.RULE_PAUSED
+                && reason != Reason.CONFIG_CHANGED;
     }
 
     /// The event to store. What was rejected may be of any size, so its text is shortened.

@@ -33,7 +33,8 @@ public record Rotation(
         intervals = List.copyOf(intervals);
     }
 
-    Optional<String> personAt(Instant at) {
+    /// Whose shift it is; empty while the rotation does not apply.
+    public Optional<String> personAt(Instant at) {
         if (at.isBefore(begin(0))
                 || hasEnded(at)
                 || (!intervals.isEmpty()

@@ -23,7 +23,8 @@ public record ShiftOverride(
         return deletedAt.filter(endsAt::isAfter).orElse(endsAt);
     }
 
-    boolean appliesAt(Instant at) {
+    /// Whether it is in force at a time.
+    public boolean appliesAt(Instant at) {
         return !at.isBefore(startsAt) && at.isBefore(effectiveEnd());
     }
 

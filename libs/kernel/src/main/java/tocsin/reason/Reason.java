@@ -172,7 +172,15 @@ public enum Reason {
     /// Nothing is on record.
     UNKNOWN("without a known reason"),
     /// The sender of a rule's samples has stopped.
-    SOURCE_SILENT("with a silent source");
+    SOURCE_SILENT("with a silent source"),
+    /// A file has changed since the last reload.
+    NOT_RELOADED("not reloaded"),
+    /// The rule is on disk, but in a file that no pattern matches, or in a comment.
+    RULE_NOT_READ("not read"),
+    /// The rule's group has `paused: true`.
+    RULE_PAUSED("paused"),
+    /// A reload or an upload changed a rule or the routing.
+    CONFIG_CHANGED("changed");
 
     private final String summary;
 

@@ -892,6 +892,7 @@ components:
         complete: {type: boolean}
         warnings: {type: array, items: {type: string}}
         rules: {type: array, items: {$ref: "#/components/schemas/RuleExplanation"}}
+        path: {type: array, items: {$ref: "#/components/schemas/PathFinding"}}
         timeline: {type: array, items: {$ref: "#/components/schemas/FoldedEvent"}}
         truncated: {type: boolean}
         fingerprint: {type: string}
@@ -920,6 +921,14 @@ components:
         alerts: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
         more: {type: boolean}
     ReasonCode: {type: string, description: "Where a sample, rule, alert or notification stopped. The manual lists the codes, and later releases may add more"}
+    PathFinding:
+      type: object
+      required: [stage, kind, title, text]
+      properties:
+        stage: {type: string, description: "rule, alert, route, group, muting, on-call or notification. Later releases may add more"}
+        kind: {type: string, description: "decision, near-miss, trigger or difference. Later releases may add more"}
+        title: {type: string, description: A heading for people}
+        text: {type: string}
     ExplainNote:
       type: object
       required: [code, text]
@@ -933,6 +942,7 @@ components:
         code: {$ref: "#/components/schemas/ReasonCode"}
         notes: {type: array, items: {$ref: "#/components/schemas/ExplainNote"}}
         error: {type: string}
+        verdict: {type: string}
         suggestions: {type: array, items: {type: string}}
     RuleExplanation:
       type: object
@@ -944,6 +954,7 @@ components:
         file: {type: string}
         expression: {type: string}
         owner: {type: string}
+        path: {type: array, items: {$ref: "#/components/schemas/PathFinding"}}
         state: {type: string, enum: [failed, late, pending, firing, inactive, no-data]}
         verdict: {type: string}
     FoldedEvent:

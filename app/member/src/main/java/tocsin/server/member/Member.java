@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.explain.RuleChangeRecorder;
+import tocsin.server.explain.path.RoutingChanges;
 import tocsin.server.member.alerts.OnCallPart;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.alerts.SilencesPart;
@@ -59,6 +60,7 @@ public final class Member {
     private final MemoryPart memory;
     private final TeamsPart teams;
     private final RuleChangeRecorder changes;
+    private final RoutingChanges routingChanges;
 
     /// Serializes changes of configuration and the end of start-up.
     private final ReentrantLock applying = new ReentrantLock();
@@ -83,6 +85,8 @@ public final class Member {
         pipeline = PipelinePart.open(settings, first.routing(), first.onCall(), mesh, environment);
         ingestion.recordRejectionsIn(pipeline.history());
         changes = new RuleChangeRecorder(pipeline.history()::add, environment.clock());
+        routingChanges = new RoutingChanges(pipeline.history()::add, environment.clock());
+        recordRouting(first);
         stored.onRefusal(changes::refused);
         silences =
                 SilencesPart.open(pipeline, mesh, settings.externalUrl(), config.own().silences());
@@ -163,6 +167,7 @@ public final class Member {
         exclusively(() -> {
             rules.storages().use(files.own().storages(), storages);
             Configuration merged = config.use(files);
+            recordRouting(merged);
             pipeline.use(merged.routing(), merged.onCall());
             onCall.use(merged.onCall());
             silences.use(merged.own().silences());
@@ -176,12 +181,19 @@ public final class Member {
         Configuration after = config.updateTeams();
         boolean rerouted = !after.routesLike(before);
         if (rerouted) {
+            recordRouting(after);
             pipeline.use(after.routing(), after.onCall());
             onCall.use(after.onCall());
         }
         if (rerouted || !after.rules().equals(before.rules())) {
             load(after);
         }
+    }
+
+    /// Comes before the pipeline's change, which can notify at once.
+    private void recordRouting(Configuration next) {
+        routingChanges.loaded(
+                next.routing().pipeline(), next.reach(), config.teams().inForce().fragments());
     }
 
     private void load(Configuration configuration) {

@@ -2,6 +2,8 @@ package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
 import tocsin.config.Storages;
+import tocsin.config.TocsinFile;
+import tocsin.config.internal.AlertRelabeling;
 import tocsin.config.internal.PerSource;
 import tocsin.config.storages.internal.PlainRules;
 import tocsin.labels.Labels;
@@ -10,6 +12,7 @@ import tocsin.labels.Scope;
 import tocsin.promql.internal.ExporterLabels;
 import tocsin.promql.maths.GoNumber;
 import tocsin.reason.Reason;
+import tocsin.relabel.RelabelRule;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
@@ -18,14 +21,15 @@ import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.internal.time.RuleTiming;
 import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.explain.Cause;
+import tocsin.server.explain.FileDifference;
 import tocsin.server.explain.LateArrivals;
 import tocsin.server.explain.RuleSource;
-import tocsin.server.explain.ScopeNotes;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.sources.SourcesPart;
+import tocsin.server.reload.ClusterFiles;
 import tocsin.server.rulecheck.Finding;
 import tocsin.server.rulecheck.LogicCheck;
 import tocsin.server.sources.SourceReport;
@@ -44,7 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /// Gives explanations the running rules that are in the request's scope. Their queries run as
 /// ad-hoc queries, so they cannot delay an evaluation.
@@ -53,7 +57,8 @@ public record LoadedRuleSource(
         ConsoleQueries queries,
         ActiveConfiguration config,
         LateArrivals arrivals,
-        SourcesPart senders)
+        SourcesPart senders,
+        ClusterFiles files)
         implements RuleSource {
     private static final int MAX_REJECTIONS = 3;
 
@@ -224,22 +229,48 @@ public record LoadedRuleSource(
     /// A reader with a scope also learns of its rejected files, whose rules and routes may be
     /// missing.
     @Override
-    public List<Cause> teamNotes(List<Labels> alerts) {
+    public List<Cause> teamNotes() {
         TeamConfigs.InForce teams = config.teams().inForce();
         Optional<Scope> scope = RequestScope.current();
-        Stream<Cause> rejected =
-                teams.rejections().stream()
-                        .filter(each ->
-                                scope.isPresent()
-                                        && each.owner().filter(scope.get()::includes).isPresent())
-                        .limit(MAX_REJECTIONS)
-                        .map(each -> new Cause(Reason.RELOAD_FAILED, clause(each)));
-        return Stream.concat(
-                        ScopeNotes.of(
-                                alerts, scope.map(teams::fragments).orElseGet(teams::fragments))
-                                .stream(),
-                        rejected)
+        return teams.rejections().stream()
+                .filter(each ->
+                        scope.isPresent() && each.owner().filter(scope.get()::includes).isPresent())
+                .limit(MAX_REJECTIONS)
+                .map(each -> new Cause(Reason.RELOAD_FAILED, clause(each)))
                 .toList();
+    }
+
+    @Override
+    public FileDifference.Report fileDifferences() throws InterruptedException {
+        return files.differences().within(RequestScope.current());
+    }
+
+    @Override
+    public Optional<String> droppedBy(Labels alert) {
+        TocsinFile.Read own = config.own();
+        List<RelabelRule> steps = own.outgoing().alerting().relabel();
+        if (RequestScope.current().isPresent() || relabel(alert).isPresent()) {
+            return Optional.empty();
+        }
+        return IntStream.range(0, steps.size())
+                .filter(i ->
+                        AlertRelabeling.apply(
+                                        own.externalLabels(),
+                                        steps.subList(0, i + 1),
+                                        asAlerts(alert))
+                                .isEmpty())
+                .mapToObj(i -> {
+                    RelabelRule.Terms terms = steps.get(i).terms();
+                    return "Entry %d of alert_relabel_configs drops %s (action: %s, source_labels: %s, regex: %s)"
+                            .formatted(
+                                    i + 1, alert, terms.action(), terms.sources(), terms.regex());
+                })
+                .findFirst();
+    }
+
+    private static List<Alert> asAlerts(Labels labels) {
+        Instant time = Instant.EPOCH;
+        return List.of(new Alert(labels, Labels.EMPTY, time, time, time, "", false));
     }
 
     @Override
@@ -249,11 +280,8 @@ public record LoadedRuleSource(
 
     @Override
     public Optional<Labels> relabel(Labels alert) {
-        Instant any = Instant.EPOCH;
-        return RuleAlertSink.labelled(
-                        config.own(),
-                        List.of(new Alert(alert, Labels.EMPTY, any, any, any, "", false)))
-                .stream()
+
+        return RuleAlertSink.labelled(config.own(), asAlerts(alert)).stream()
                 .map(Alert::labels)
                 .findFirst();
     }

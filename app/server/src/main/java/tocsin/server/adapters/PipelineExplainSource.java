@@ -1,6 +1,7 @@
 package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
+import tocsin.config.RoutingFragment;
 import tocsin.history.Event;
 import tocsin.history.EventStore;
 import tocsin.labels.Fingerprint;
@@ -8,14 +9,17 @@ import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.path.RunningConfig;
 import tocsin.server.member.alerts.OnCallPart;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.teams.TeamConfigs;
 
 import java.time.Instant;
 import java.util.List;
@@ -84,6 +88,21 @@ public record PipelineExplainSource(
     @Override
     public Map<String, String> peopleByReceiver() {
         return config.current().onCall().peopleByReceiver();
+    }
+
+    @Override
+    public Optional<RunningConfig> running(Optional<Scope> scope) {
+        TeamConfigs.InForce teams = config.teams().inForce();
+        List<RoutingFragment> fragments = scope.map(teams::fragments).orElseGet(teams::fragments);
+        return Optional.of(
+                ask(pipeline ->
+                        new RunningConfig(
+                                pipeline.config(),
+                                part.reach(),
+                                pipeline.unwrap(OnCallHost.class).rosters().all(),
+                                pipeline.silences().all(),
+                                fragments,
+                                scope)));
     }
 
     @Override

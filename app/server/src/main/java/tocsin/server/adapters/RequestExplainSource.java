@@ -12,6 +12,7 @@ import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.ScopedExplainSource;
+import tocsin.server.explain.path.RunningConfig;
 import tocsin.server.http.RequestScope;
 
 import java.time.Instant;
@@ -76,6 +77,11 @@ public record RequestExplainSource(ExplainSource all) implements ExplainSource {
     @Override
     public Map<String, String> peopleByReceiver() {
         return all.peopleByReceiver();
+    }
+
+    @Override
+    public Optional<RunningConfig> running(Optional<Scope> scope) {
+        return forRequest().running(scope);
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class Reloader implements ControlPages.Reloading {
     private final Member member;
     private final Followers followers;
     private final LoadRecorder loads;
+    private final LoadedFiles loadedFiles;
     private final SavedSnapshot saved;
     private final ReentrantLock loading = new ReentrantLock();
     private volatile boolean started;
@@ -42,11 +43,13 @@ public final class Reloader implements ControlPages.Reloading {
             Member member,
             Followers followers,
             LoadRecorder loads,
+            LoadedFiles loadedFiles,
             SavedSnapshot saved) {
         this.reader = reader;
         this.member = member;
         this.followers = followers;
         this.loads = loads;
+        this.loadedFiles = loadedFiles;
         this.saved = saved;
     }
 
@@ -54,6 +57,7 @@ public final class Reloader implements ControlPages.Reloading {
     public void started(FileSnapshot first) {
         saved.deleteIfDisabled();
         saved.replace(first);
+        loadedFiles.loaded(first);
         loads.started();
         first.run(() -> followers.rollbackWarnings().accept(member.config().current()));
         started = true;
@@ -72,17 +76,19 @@ public final class Reloader implements ControlPages.Reloading {
 
     /// Reloads, and returns the error if the previous configuration stays active.
     public Optional<String> reloadOrLog() {
+        var files = new FileSnapshot();
         loading.lock();
         try {
-            var files = new FileSnapshot();
             apply(files.call(reader::read));
             saved.replace(files);
+            loadedFiles.loaded(files);
             loads.loaded();
             errors = Optional.empty();
             return errors;
         } catch (StartException e) {
             String error = String.valueOf(e.getMessage());
             reader.refuse();
+            loadedFiles.refused(files);
             loads.failed(error);
             LOG.atError()
                     .addKeyValue("err", error)

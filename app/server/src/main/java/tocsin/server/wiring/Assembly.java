@@ -43,9 +43,11 @@ import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.metrics.SelfScrape;
 import tocsin.server.metrics.SelfScraping;
 import tocsin.server.metrics.TeamMetrics;
+import tocsin.server.reload.ClusterFiles;
 import tocsin.server.reload.ConfigMonitor;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.LoadRecorder;
+import tocsin.server.reload.LoadedFiles;
 import tocsin.server.reload.Reloader;
 import tocsin.server.reload.RollbackWarnings;
 import tocsin.server.reload.SavedSnapshot;
@@ -160,6 +162,7 @@ public final class Assembly {
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
 
         var scraping = new SelfScraping(member.store());
+        var loadedFiles = new LoadedFiles(options, reader, config);
         var reloader =
                 new Reloader(
                         reader,
@@ -174,6 +177,7 @@ public final class Assembly {
                                                 .write(loaded, options.configFile())),
                         new LoadRecorder(
                                 reader, config, environment.history().disk(), member.mesh().self()),
+                        loadedFiles,
                         SavedSnapshot.ofConfiguration(options));
         var routes =
                 new HttpRoutes(
@@ -182,6 +186,10 @@ public final class Assembly {
                         budget,
                         member,
                         reader,
+                        new ClusterFiles(
+                                loadedFiles,
+                                member.mesh(),
+                                environment.history().disk().store()::host),
                         environment.history(),
                         telemetry,
                         storages,

@@ -111,6 +111,7 @@ import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.RunbooksMetric;
 import tocsin.server.openapi.OpenApiResource;
+import tocsin.server.reload.ClusterFiles;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
@@ -146,6 +147,7 @@ record HttpRoutes(
         MemoryBudget budget,
         Member member,
         ConfigReader reader,
+        ClusterFiles files,
         StoredHistory stored,
         Telemetry telemetry,
         StoragesPart storages,
@@ -411,7 +413,8 @@ record HttpRoutes(
                 storages.consoleQueries(),
                 member.config(),
                 member.rules().storages().lateArrivals(),
-                member.sources());
+                member.sources(),
+                files);
     }
 
     private PipelineExplainSource recorded() {

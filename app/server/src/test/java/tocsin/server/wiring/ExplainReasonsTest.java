@@ -365,7 +365,7 @@ class ExplainReasonsTest {
         await("New", "file-quarantined");
         Files.writeString(home(0).resolve("tocsin.yml"), OWN);
         post("/-/reload", "");
-        assertThat(await("New", "unknown").path("notes").findValuesAsText("code"))
+        assertThat(await("New", "rule-not-read").path("notes").findValuesAsText("code"))
                 .doesNotContain("reload-failed", "file-quarantined");
     }
 

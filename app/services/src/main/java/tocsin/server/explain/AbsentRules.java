@@ -22,10 +22,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Explains a rule that is not loaded: a team's file with it was rejected, an upload of it was
-/// refused, or a change removed it.
+/// refused, a change removed it, or it is written where it has no effect.
 ///
 /// @param at later changes are ignored
-record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore history, Instant at) {
+record AbsentRules(
+        RuleSource source,
+        List<RuleGroupView> groups,
+        EventStore history,
+        FileDifference.Report files,
+        Instant at) {
     private static final int MAX_READ = 5_000;
 
     /// @param labels the rule's name, its file and its team
@@ -46,7 +51,7 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
                                 seen.add(each.labels().without(Set.of(RuleChangeRecorder.FILE))))
                         .filter(each -> !isLoaded(each.labels()))
                         .map(each ->
-                                report(
+                                RuleReport.notLoaded(
                                         each.labels().get(Labels.ALERT_NAME),
                                         each.labels().get(RuleChangeRecorder.FILE),
                                         each.cause()));
@@ -72,7 +77,7 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
                                                         rule,
                                                         at)
                                                 .map(cause ->
-                                                        report(
+                                                        RuleReport.notLoaded(
                                                                 rule.name(),
                                                                 written.getKey().file(),
                                                                 cause))
@@ -109,20 +114,7 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
                                                 && rule.name().equals(name)))
                 .limit(1)
                 .filter(_ -> !isLoaded(Labels.of(Labels.ALERT_NAME, name)))
-                .map(group -> report(name, group.file(), cause));
-    }
-
-    private static RuleReport report(String name, String file, Cause cause) {
-        return new RuleReport(
-                name,
-                "",
-                file,
-                "",
-                "",
-                RuleReport.State.FAILED,
-                cause.reason(),
-                "Not evaluated: " + cause.text(),
-                List.of());
+                .map(group -> RuleReport.notLoaded(name, group.file(), cause));
     }
 
     /// Why a recording rule that a group could read is not in force, if one was or was meant to be.
@@ -146,10 +138,35 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
         return reader.map(team -> !rule.has(team.label()) || team.contains(rule)).orElse(true);
     }
 
-    /// Standing rejections first, and then the history, newest first.
+    /// The present files and standing rejections first, and then the history, newest first.
     private Stream<Absence> absences(String nameLabel, List<Matcher> onName) {
-        return Stream.concat(rejected(), recorded(nameLabel, onName))
+        return Stream.of(written(nameLabel, onName), rejected(), recorded(nameLabel, onName))
+                .flatMap(each -> each)
                 .filter(each -> each.labels().has(nameLabel) && Matcher.all(onName, each.labels()));
+    }
+
+    private Stream<Absence> written(String nameLabel, List<Matcher> onName) {
+        return files.differences().stream()
+                .flatMap(each ->
+                        each
+                                .rule()
+                                .map(rule ->
+                                        new Absence(
+                                                RuleChangeRecorder.labels(
+                                                        rule, each.team(), each.file()),
+                                                each.cause()))
+                                .stream())
+                .filter(each -> Matcher.all(onName, each.labels()))
+                .map(each ->
+                        recorded(nameLabel, onName)
+                                .filter(change -> change.labels().equals(each.labels()))
+                                .findFirst()
+                                .filter(change -> change.cause().reason() == each.cause().reason())
+                                .map(change ->
+                                        new Absence(
+                                                each.labels(),
+                                                each.cause().and(change.cause().text())))
+                                .orElse(each));
     }
 
     private Stream<Absence> rejected() {
@@ -182,7 +199,10 @@ record AbsentRules(RuleSource source, List<RuleGroupView> groups, EventStore his
                                 .orElse(all))
                 .limit(MAX_READ)
                 .flatMap(each -> Rejection.of(each.event()).stream())
-                .filter(each -> !each.isOfAlerts() && !each.isOfSamples())
+                .filter(each ->
+                        !each.isOfAlerts()
+                                && !each.isOfSamples()
+                                && each.reason() != Reason.CONFIG_CHANGED)
                 .map(each ->
                         new Absence(
                                 each.labels(),

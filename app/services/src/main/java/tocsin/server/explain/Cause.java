@@ -11,6 +11,9 @@ public record Cause(Reason reason, String text) {
                 || reason == Reason.FILE_QUARANTINED
                 || reason == Reason.UPLOAD_REJECTED
                 || reason == Reason.RULE_REMOVED
+                || reason == Reason.NOT_RELOADED
+                || reason == Reason.RULE_NOT_READ
+                || reason == Reason.RULE_PAUSED
                 || reason == Reason.SAMPLES_BEHIND
                 || reason == Reason.OUTSIDE_SCOPE;
     }

@@ -47,7 +47,7 @@ public final class ConditionAnalysis {
                 : Optional.empty();
     }
 
-    private Cause cause(Expr expr) {
+    Cause cause(Expr expr) {
         if (data.queries() >= MAX_QUERIES) {
             return noResult(print(expr));
         }
@@ -169,7 +169,7 @@ public final class ConditionAnalysis {
                                                 number(pair.threshold(), pair.value()))));
     }
 
-    private static Operator mirrored(Operator operator) {
+    static Operator mirrored(Operator operator) {
         return switch (operator) {
             case LSS -> Operator.GTR;
             case LTE -> Operator.GTE;
@@ -180,7 +180,7 @@ public final class ConditionAnalysis {
     }
 
     /// Rounds a fraction, unless that could hide how it differs from `other`.
-    private static String number(double value, double other) {
+    static String number(double value, double other) {
         boolean exact =
                 !Double.isFinite(value)
                         || value == Math.rint(value)

@@ -3,6 +3,8 @@ package tocsin.server.explain;
 import static tocsin.pipeline.DeliveryStatus.asClause;
 
 import tocsin.reason.Reason;
+import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,11 @@ public record ExplainReport(
         return cause().text();
     }
 
+    /// The verdict on one of its alerts, which includes what its rule adds if it is the only one.
+    public String verdictOf(AlertReport alert) {
+        return dropped == 0 && inVerdict().equals(List.of(alert)) ? verdict() : alert.verdict();
+    }
+
     /// The reason that the verdict gives first.
     public Reason reason() {
         return cause().reason();
@@ -57,11 +64,14 @@ public record ExplainReport(
         return count(counted());
     }
 
-    private List<Cause> counted() {
+    private List<AlertReport> inVerdict() {
         List<AlertReport> active = alerts.stream().filter(alert -> alert.isActive(at)).toList();
+        return active.isEmpty() && rules.isEmpty() ? alerts : active;
+    }
+
+    private List<Cause> counted() {
         return Stream.concat(
-                        (active.isEmpty() && rules.isEmpty() ? alerts : active)
-                                .stream().map(AlertReport::cause),
+                        inVerdict().stream().map(AlertReport::cause),
                         Collections.nCopies(dropped, RuleDiagnosis.dropped()).stream())
                 .toList();
     }
@@ -82,7 +92,7 @@ public record ExplainReport(
                     unlisted.get().reason(),
                     "Probably rejected: " + asClause(unlisted.get().text()));
         }
-        return rule.map(this::ofRule)
+        return rule.map(found -> withLead(ofRule(found), found))
                 .or(() -> heartbeat)
                 .orElseGet(() ->
                         new Cause(
@@ -95,6 +105,16 @@ public record ExplainReport(
                                                         + "?")));
     }
 
+    private static Cause withLead(Cause cause, RuleReport rule) {
+        return rule.path().stream()
+                .filter(Finding::leads)
+                .map(found -> asClause(found.text()))
+                .filter(text -> !cause.text().contains(text))
+                .findFirst()
+                .map(cause::and)
+                .orElse(cause);
+    }
+
     private Cause ofRule(RuleReport rule) {
         var own = new Cause(rule.reason(), rule.verdict());
         if (rule.reason() == Reason.FIRING) {
@@ -104,17 +124,25 @@ public record ExplainReport(
         }
         return alerts.stream()
                 .findFirst()
-                .filter(last ->
-                        rule.reason() == Reason.CONDITION_FALSE
-                                && last.reason() != Reason.SENT
-                                && last.changedWithin(RECENT_ALERT, at))
-                .map(last -> last.cause().and("now " + asClause(rule.verdict())))
+                .filter(last -> last.changedWithin(RECENT_ALERT, at))
+                .flatMap(last ->
+                        last.reason() == Reason.SENT
+                                ? Optional.of(
+                                        own.and("its last alert was " + asClause(last.outcome())))
+                                : Optional.of(last.cause().and("now " + asClause(rule.verdict())))
+                                        .filter(_ -> rule.reason() == Reason.CONDITION_FALSE))
                 .orElse(own);
     }
 
     private Cause summarize(List<Cause> causes) {
         if (causes.size() == 1) {
-            return causes.getFirst();
+            AlertReport only = inVerdict().getFirst();
+            return rules.stream()
+                    .flatMap(rule -> rule.path().stream())
+                    .filter(Finding::leads)
+                    .findFirst()
+                    .map(found -> only.cause().and(asClause(found.text())))
+                    .orElseGet(() -> new Cause(only.reason(), only.verdict()));
         }
         List<Map.Entry<Reason, Long>> counts = count(causes);
         String all = causes.size() + (more ? " listed alerts" : " alerts");
@@ -122,7 +150,19 @@ public record ExplainReport(
             Cause first = causes.getFirst();
             return new Cause(
                     first.reason(),
-                    "%s (all %s %s)".formatted(first.text(), all, first.reason().summary()));
+                    "%s (all %s %s)".formatted(first.text(), all, first.reason().summary())
+                            + inVerdict().stream()
+                                    .flatMap(alert ->
+                                            alert
+                                                    .lead()
+                                                    .map(text ->
+                                                            "; as for "
+                                                                    + Words.alert(alert.labels())
+                                                                    + ", "
+                                                                    + text)
+                                                    .stream())
+                                    .findFirst()
+                                    .orElse(""));
         }
         List<String> parts =
                 counts.stream()
@@ -135,12 +175,12 @@ public record ExplainReport(
                         .orElseThrow();
         return new Cause(
                 example.reason(),
-                "%s: %s and %s. %s"
+                "%s: %s and %s (%s)"
                         .formatted(
                                 all,
                                 String.join(", ", parts.subList(0, parts.size() - 1)),
                                 parts.getLast(),
-                                example.text()));
+                                asClause(example.text())));
     }
 
     private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {

@@ -13,6 +13,9 @@ import tocsin.replica.Replication;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.explain.path.PathTracer;
+import tocsin.server.explain.path.SimilarNames;
+import tocsin.server.explain.path.TracedAlert;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -63,13 +66,14 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     private ExplainReport explainOne(Fingerprint alert, Optional<Instant> at)
             throws InterruptedException {
         List<String> warnings = synchronize(at);
-        List<AlertReport> alerts = reports(List.of(alert), at);
+        InputDiagnosis input = input(at);
+        warnings.addAll(input.differences().files().warnings());
+        List<AlertReport> alerts = reports(List.of(alert), at, tracer(input, at));
         List<Matcher> exact =
                 alerts.stream()
                         .flatMap(found -> found.labels().toMap().entrySet().stream())
                         .map(label -> Matcher.equal(label.getKey(), label.getValue()))
                         .toList();
-        InputDiagnosis input = input(at);
         List<RuleReport> found =
                 diagnose(
                         exact.isEmpty()
@@ -102,6 +106,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
             throws InterruptedException {
         List<String> warnings = synchronize(at);
         InputDiagnosis input = input(at);
+        warnings.addAll(input.differences().files().warnings());
         List<RuleDiagnosis> selected = RuleDiagnosis.select(rules, input.groups(), matchers);
         List<Optional<Labels>> routed =
                 at.isPresent()
@@ -112,7 +117,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         matchers,
                         routed.stream().flatMap(Optional::stream).collect(Collectors.toSet()),
                         at);
-        List<AlertReport> alerts = reports(candidates, at);
+        Optional<PathTracer> tracer = tracer(input, at);
+        List<AlertReport> alerts = reports(candidates, at, tracer);
         Set<String> loaded =
                 selected.stream().map(rule -> rule.spec().name()).collect(Collectors.toSet());
         List<RuleReport> failed =
@@ -143,6 +149,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         }
         if (!alerts.isEmpty()) {
             unlisted.ifPresent(notes::add);
+        } else if (unlisted.isEmpty()
+                && found.stream().noneMatch(rule -> rule.state() == RuleReport.State.PENDING)) {
+            tracer.flatMap(each -> each.nearest(matchers))
+                    .ifPresent(text -> notes.add(new Cause(Reason.LABEL_MISMATCH, text)));
         }
         List<Cause> heartbeats =
                 at.isPresent() ? List.of() : HeartbeatCauses.of(source.heartbeats(), matchers);
@@ -165,13 +175,23 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         : List.of());
     }
 
-    private List<AlertReport> reports(List<Fingerprint> ids, Optional<Instant> at)
+    private Optional<PathTracer> tracer(InputDiagnosis input, Optional<Instant> at) {
+        return source.running(Optional.empty())
+                .map(config ->
+                        new PathTracer(
+                                config,
+                                source.history(),
+                                Episodes.of(source, rules, input.groups(), at)));
+    }
+
+    private List<AlertReport> reports(
+            List<Fingerprint> ids, Optional<Instant> at, Optional<PathTracer> tracer)
             throws InterruptedException {
         Supplier<List<AlertReport>> read =
                 () ->
                         ids.stream()
                                 .limit(MAX_ALERTS)
-                                .flatMap(id -> report(id, at).stream())
+                                .flatMap(id -> report(id, at, tracer).stream())
                                 .toList();
         List<AlertReport> alerts = read.get();
         if (alerts.stream().noneMatch(ExplainService::isAheadOfHistory)) {
@@ -204,6 +224,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         Instant time = at.orElseGet(source::now);
         Instant latest = at.orElse(time.plus(Replication.CLOCKS_APART));
         List<RuleGroupView> groups = rules.groups();
+        FileDifference.Report files =
+                at.isPresent() ? rules.fileDifferences().asOfToday() : rules.fileDifferences();
         return new InputDiagnosis(
                 rules,
                 groups,
@@ -212,7 +234,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         source.history(),
                         latest,
                         member -> at.isPresent() || source.isLive(member)),
-                new AbsentRules(rules, groups, source.history(), latest));
+                new AbsentRules(rules, groups, source.history(), files, latest),
+                new ConfigDifferences(files, source.history(), latest));
     }
 
     private static List<Cause> notes(
@@ -224,6 +247,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         rules.forEach(rule -> notes.addAll(rule.notes()));
         if (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.group().isEmpty())) {
             notes.addAll(input.loads().notes());
+            notes.addAll(input.differences().notes(rules.isEmpty() && alerts.isEmpty()));
         }
         if (rules.stream().anyMatch(rule -> rule.state() == RuleReport.State.NO_DATA)) {
             input.rejections().unnamed(true).ifPresent(notes::add);
@@ -237,8 +261,11 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
             input.rejections().unnamed(false).ifPresent(notes::add);
         }
         if (at.isEmpty()) {
-            notes.addAll(
-                    input.source().teamNotes(alerts.stream().map(AlertReport::labels).toList()));
+            alerts.stream()
+                    .flatMap(alert -> alert.trace().outsideScope().stream())
+                    .findFirst()
+                    .ifPresent(text -> notes.add(new Cause(Reason.OUTSIDE_SCOPE, text)));
+            notes.addAll(input.source().teamNotes());
         }
         return List.copyOf(notes);
     }
@@ -328,7 +355,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 .reversed();
     }
 
-    private Optional<AlertReport> report(Fingerprint id, Optional<Instant> at) {
+    private Optional<AlertReport> report(
+            Fingerprint id, Optional<Instant> at, Optional<PathTracer> tracer) {
         List<StoredEvent> stored = events(id, at);
         List<Event> events = stored.stream().map(StoredEvent::event).toList();
         Optional<Explanation> current =
@@ -361,6 +389,12 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                                 past.withRejectedUpdate(new Cause(found.reason(), found.verdict())))
                         .orElseGet(past::cause);
         boolean rejected = decisive.isEmpty() && past.state().equals(PastState.REJECTED);
+        var traced =
+                new TracedAlert(
+                        labels,
+                        events,
+                        current.filter(found -> found.state().equals("firing")),
+                        at.orElseGet(source::now));
         return Optional.of(
                 new AlertReport(
                         id,
@@ -372,7 +406,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         cause.text(),
                         current.filter(_ -> !rejected),
                         stored.stream().map(each -> names.line(each, Optional.of(id))).toList(),
-                        stored.size() == MAX_EVENTS));
+                        stored.size() == MAX_EVENTS,
+                        tracer.filter(_ -> !rejected && !labels.isEmpty())
+                                .map(each -> each.trace(traced))
+                                .orElse(PathTracer.Trace.NONE)));
     }
 
     private List<String> suggestions(List<Matcher> matchers) throws InterruptedException {

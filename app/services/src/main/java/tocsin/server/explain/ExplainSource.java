@@ -10,6 +10,7 @@ import tocsin.memory.MemoryPool;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.RunningConfig;
 
 import java.time.Instant;
 import java.util.List;
@@ -46,6 +47,13 @@ public interface ExplainSource {
     /// The routes that an alert matches.
     default List<Route> routes(Labels alert) {
         return List.of();
+    }
+
+    /// The configuration and silences in force; empty for a source without a pipeline.
+    ///
+    /// @param scope the reader's; a source with a scope of its own uses that
+    default Optional<RunningConfig> running(Optional<Scope> scope) {
+        return Optional.empty();
     }
 
     /// Whether the number of groups is limited.

@@ -44,6 +44,11 @@ public final class Expressions {
         };
     }
 
+    /// An expression and everything in it, outermost first.
+    static Stream<Expr> parts(Expr expr) {
+        return Stream.concat(Stream.of(expr), operands(expr).stream().flatMap(Expressions::parts));
+    }
+
     /// The selector of an instant or range selector.
     public static Optional<Expr.VectorSelector> selector(Expr expr) {
         return switch (Expr.bare(expr)) {

@@ -11,6 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Patterns;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.server.explain.path.RoutingChanges;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class HistorySearch {
                 parameters
                         .parsed("receiver", HistorySearch::byReceiver)
                         .orElse(EventQuery.ALL)
+                        .where(event -> !RoutingChanges.isChange(event))
                         .since(since.orElse(Instant.MIN))
                         .before(until.orElse(Instant.MAX))
                         .kinds(kind ->

@@ -30,7 +30,8 @@ record InputDiagnosis(
         List<RuleGroupView> groups,
         RejectionSearch rejections,
         LoadFailures loads,
-        AbsentRules absent) {
+        AbsentRules absent,
+        ConfigDifferences differences) {
     private static final int MAX_DEPTH = 3;
     private static final int MAX_SELECTORS = 10;
 
@@ -71,7 +72,9 @@ record InputDiagnosis(
                                             cause.reason() == Reason.SAMPLES_BEHIND
                                                     ? cause
                                                     : cause.and(seen.text()))
-                                    .orElse(seen);
+                                    .orElseGet(() ->
+                                            new SimilarSeries(source, group, rejections.at())
+                                                    .explain(selector, seen));
                         })
                 .whyEmpty(expression);
     }
@@ -122,6 +125,7 @@ record InputDiagnosis(
             RuleGroupSpec group, Expr.VectorSelector selector, Cause seen) {
         Scope scope = group.scope().orElse(null);
         if (scope == null
+                || !SourceGroups.sourceOf(group).isEmpty()
                 || (seen.reason() != Reason.SERIES_MISSING
                         && seen.reason() != Reason.LABEL_MISMATCH)) {
             return Optional.empty();
@@ -145,10 +149,7 @@ record InputDiagnosis(
             return Optional.empty();
         }
         Labels example = teams.getFirst();
-        // Unlike a team's rule, a source's is meant to run where its metrics are missing.
-        if (!SourceGroups.sourceOf(group).isEmpty() && !example.isEmpty()) {
-            return Optional.empty();
-        }
+
         return Optional.of(
                 new Cause(
                         Reason.OUTSIDE_SCOPE,

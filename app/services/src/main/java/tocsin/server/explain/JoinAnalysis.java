@@ -49,6 +49,14 @@ public record JoinAnalysis(Expr.Binary binary, List<Value> left, List<Value> rig
 
     /// Says why no series has a partner.
     public Cause mismatch() {
+        return new Cause(
+                Reason.JOIN_MISMATCH,
+                "%s and %s have no series with matching labels: %s"
+                        .formatted(print(binary.left()), print(binary.right()), difference()));
+    }
+
+    /// How the labels of the sides differ.
+    String difference() {
         var details = new ArrayList<String>();
         lacking(binary.left(), left, right).ifPresent(details::add);
         lacking(binary.right(), right, left).ifPresent(details::add);
@@ -59,13 +67,7 @@ public record JoinAnalysis(Expr.Binary binary, List<Value> left, List<Value> rig
                                     keys(left).sorted().findFirst().orElseThrow(),
                                     keys(right).sorted().findFirst().orElseThrow()));
         }
-        return new Cause(
-                Reason.JOIN_MISMATCH,
-                "%s and %s have no series with matching labels: %s"
-                        .formatted(
-                                print(binary.left()),
-                                print(binary.right()),
-                                String.join(", and ", details)));
+        return String.join(", and ", details);
     }
 
     private Optional<String> lacking(Expr expr, List<Value> side, List<Value> other) {

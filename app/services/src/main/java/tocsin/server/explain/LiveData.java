@@ -79,9 +79,9 @@ public final class LiveData {
         return evaluate(instant(expr));
     }
 
-    /// Whether an expression has any result, of interest or not.
-    boolean hasAny(Expr expr) {
-        return !all(instant(expr)).isEmpty();
+    /// All series of an expression, of interest or not.
+    List<Value> unfiltered(Expr expr) {
+        return all(instant(expr));
     }
 
     private static String instant(Expr expr) {

@@ -146,16 +146,10 @@ public final class LoadFailures {
                                 && Matcher.all(onName, each.labels()))
                 .filter(each -> seen.add(each.labels().get(Labels.ALERT_NAME)))
                 .map(each ->
-                        new RuleReport(
+                        RuleReport.notLoaded(
                                 each.labels().get(Labels.ALERT_NAME),
-                                "",
                                 each.labels().get(FILE),
-                                "",
-                                "",
-                                RuleReport.State.FAILED,
-                                each.reason(),
-                                "Not evaluated: " + each.message(),
-                                List.of()))
+                                new Cause(each.reason(), each.message())))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.promql.eval.QueryException;
 import tocsin.reason.Reason;
@@ -21,6 +22,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.explain.RuleReport.State;
 import tocsin.server.explain.RuleSource.Value;
+import tocsin.server.explain.path.Finding;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +56,12 @@ record RuleDiagnosis(
     /// How long after its arrival a backlog that was not evaluated explains a quiet rule.
     private static final Duration RECENT_BACKLOG = Duration.ofHours(6);
 
-    private record Outcome(State state, Reason reason, String verdict) {}
+    /// @param firing the labels of the matching alerts that fire
+    private record Outcome(State state, Reason reason, String verdict, List<Labels> firing) {
+        Outcome(State state, Reason reason, String verdict) {
+            this(state, reason, verdict, List.of());
+        }
+    }
 
     /// The rules that could raise matching alerts. Without a matcher for the name, only those that
     /// have such an alert.
@@ -73,6 +80,10 @@ record RuleDiagnosis(
                 }
             }
         }
+        // Only the first few are examined, and a rule has a copy for each source.
+        selected.sort(
+                Comparator.comparing(
+                        each -> each.rule.lastError().isEmpty() && !hasAlert(each.rule, matchers)));
         return selected;
     }
 
@@ -138,7 +149,45 @@ record RuleDiagnosis(
                 outcome.state(),
                 outcome.reason(),
                 outcome.verdict(),
-                notes(input, outcome, mistakes));
+                notes(input, outcome, mistakes),
+                path(input, outcome, isPast));
+    }
+
+    private List<Finding> path(InputDiagnosis input, Outcome outcome, boolean isPast) {
+        Instant at = input.rejections().at();
+        var trace = new RuleTrace(source, group.spec(), spec, expression());
+        var path = new ArrayList<Finding>();
+        outcome.firing().stream()
+                .sorted()
+                .findFirst()
+                .ifPresent(alert ->
+                        path.addAll(
+                                trace.firing(
+                                        alert, isPast ? Optional.empty() : keptSince(alert), at)));
+        if (outcome.reason() == Reason.CONDITION_FALSE
+                || outcome.reason() == Reason.LABEL_MISMATCH) {
+            Expressions.parse(expression())
+                    .ifPresent(parsed ->
+                            path.addAll(
+                                    new ExpressionVariants(
+                                                    data(at),
+                                                    parsed,
+                                                    group.spec()
+                                                            .scope()
+                                                            .map(Scope::label)
+                                                            .orElse(""))
+                                            .nearMisses()));
+        }
+        path.addAll(input.differences().of(group.spec(), spec));
+        return path;
+    }
+
+    private Optional<Instant> keptSince(Labels alert) {
+        return rule.alerts().stream()
+                .filter(each -> each.labels().equals(alert))
+                .findFirst()
+                .flatMap(RuleAlert::state)
+                .flatMap(AlertState::delayedSince);
     }
 
     /// Puts a mistake into the verdict if it is what leaves the rule in its state.
@@ -589,8 +638,9 @@ record RuleDiagnosis(
                         new Outcome(
                                 State.FIRING,
                                 cause.reason(),
-                                verdict + ", but " + DeliveryStatus.asClause(cause.text())))
-                .orElseGet(() -> new Outcome(State.FIRING, Reason.FIRING, verdict));
+                                verdict + ", but " + DeliveryStatus.asClause(cause.text()),
+                                alerts))
+                .orElseGet(() -> new Outcome(State.FIRING, Reason.FIRING, verdict, alerts));
     }
 
     private static Outcome failed(String error) {
@@ -630,7 +680,8 @@ record RuleDiagnosis(
                                                 note.since(),
                                                 cause,
                                                 DeliveryStatus.asClause(verdict))))
-                .orElseGet(() -> new Outcome(outcome.state(), outcome.reason(), verdict));
+                .orElseGet(() ->
+                        new Outcome(outcome.state(), outcome.reason(), verdict, outcome.firing()));
     }
 
     /// The matching alerts that late samples affected in one way, and the earliest time.

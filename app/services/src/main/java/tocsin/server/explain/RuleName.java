@@ -13,13 +13,15 @@ public record RuleName(String name, boolean isAlert) {
                     "(?m)(?:^[ \\t-]*|[{,][ \\t]*)[\"']?(alert|record)[\"']?[ \\t]*:"
                             + "[ \\t]+[\"']?([^\"',}#\\r\\n]{1,256})");
 
-    static RuleName of(RuleSpec rule) {
+    private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*#.*");
+
+    public static RuleName of(RuleSpec rule) {
         return new RuleName(rule.name(), rule instanceof RuleSpec.Alerting);
     }
 
     /// Finds the names of rules, even in a text that is no valid YAML.
     public static Stream<RuleName> in(String text) {
-        return RULE.matcher(text)
+        return RULE.matcher(COMMENT.matcher(text).replaceAll(""))
                 .results()
                 .map(found -> new RuleName(found.group(2).strip(), found.group(1).equals("alert")))
                 .filter(rule -> !rule.name().isEmpty())

@@ -1,6 +1,7 @@
 package tocsin.server.explain;
 
 import tocsin.reason.Reason;
+import tocsin.server.explain.path.Finding;
 
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Locale;
 /// @param group empty if the rule is not loaded
 /// @param owner the host that evaluates it; empty if unknown, and for a past time
 /// @param notes further facts that may matter
+/// @param path why it fires, and how it has changed
 public record RuleReport(
         String name,
         String group,
@@ -19,7 +21,23 @@ public record RuleReport(
         State state,
         Reason reason,
         String verdict,
-        List<Cause> notes) {
+        List<Cause> notes,
+        List<Finding> path) {
+    /// A rule that is not evaluated.
+    static RuleReport notLoaded(String name, String file, Cause cause) {
+        return new RuleReport(
+                name,
+                "",
+                file,
+                "",
+                "",
+                State.FAILED,
+                cause.reason(),
+                "Not evaluated: " + cause.text(),
+                List.of(),
+                List.of());
+    }
+
     /// Whether only the history knows it. A rule that is loaded explains more.
     boolean isFormer() {
         return reason == Reason.RULE_REMOVED || reason == Reason.UPLOAD_REJECTED;

@@ -73,6 +73,11 @@ public interface RuleSource {
         return List.of();
     }
 
+    /// How the members' files differ from what runs, as far as the reader may see.
+    default FileDifference.Report fileDifferences() throws InterruptedException {
+        return FileDifference.Report.NONE;
+    }
+
     /// The groups of `evaluation.per_source` as they are written, which run only as copies.
     default Map<RuleGroupSpec, PerSource> perSource() {
         return Map.of();
@@ -103,8 +108,8 @@ public interface RuleSource {
         return List.of();
     }
 
-    /// What the configuration of teams adds to an explanation of these alerts.
-    default List<Cause> teamNotes(List<Labels> alerts) {
+    /// The rejected files of the reader's teams.
+    default List<Cause> teamNotes() {
         return List.of();
     }
 
@@ -116,6 +121,11 @@ public interface RuleSource {
     /// The labels of a rule's alert after external labels and relabelling; empty if it is dropped.
     default Optional<Labels> relabel(Labels alert) {
         return Optional.of(alert);
+    }
+
+    /// The entry of `alert_relabel_configs` that drops an alert, if the reader may see it.
+    default Optional<String> droppedBy(Labels alert) {
+        return Optional.empty();
     }
 
     /// The storage that gets a rule's query in a form that only rules send, if there is one.

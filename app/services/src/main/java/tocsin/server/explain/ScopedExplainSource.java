@@ -12,6 +12,7 @@ import tocsin.pipeline.AlertStatus;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.RunningConfig;
 
 import java.time.Instant;
 import java.util.List;
@@ -115,6 +116,11 @@ public final class ScopedExplainSource implements ExplainSource {
     @Override
     public Map<String, String> peopleByReceiver() {
         return all.peopleByReceiver();
+    }
+
+    @Override
+    public Optional<RunningConfig> running(Optional<Scope> ignored) {
+        return all.running(Optional.of(scope));
     }
 
     @Override

@@ -10,6 +10,7 @@ import tocsin.labels.Quoting;
 import tocsin.promql.ast.Expr;
 import tocsin.reason.Reason;
 import tocsin.server.explain.RuleSource.Value;
+import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -99,8 +100,19 @@ public record SelectorAnalysis(LiveData data) {
 
     private Cause neverSeen(Expr expr, Expr.VectorSelector selector, Duration searched) {
         String none = "the selector " + print(expr) + " matches no series";
-        if (data.hasAny(expr)) {
-            return new Cause(Reason.LABEL_MISMATCH, none + " with the requested labels");
+        List<Labels> others = data.unfiltered(expr).stream().map(Value::labels).sorted().toList();
+        if (!others.isEmpty()) {
+            return new Cause(
+                    Reason.LABEL_MISMATCH,
+                    none
+                            + " with the requested labels, only "
+                            + Words.some(
+                                    others.stream()
+                                            .map(each ->
+                                                    Words.cut(
+                                                            each.without(Set.of(Labels.METRIC_NAME))
+                                                                    .toString()))
+                                            .toList()));
         }
         String never =
                 none

@@ -18,6 +18,7 @@ import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Labels;
 import tocsin.reason.Description;
 import tocsin.reason.Reason;
+import tocsin.server.explain.path.PathTracer;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ final class PastReasonsTest {
         Cause late = new Cause(Reason.SENT, "Sent late");
         assertThat(summary(early, late, late)).isEqualTo("Sent early (all 3 alerts sent)");
         assertThat(summary(early, late, new Cause(Reason.INHIBITED, "Not sent: inhibited by X")))
-                .isEqualTo("3 alerts: 2 sent and 1 inhibited. Not sent: inhibited by X");
+                .isEqualTo("3 alerts: 2 sent and 1 inhibited (not sent: inhibited by X)");
     }
 
     private static String summary(Cause... causes) {
@@ -145,7 +146,8 @@ final class PastReasonsTest {
                                         each.text(),
                                         Optional.empty(),
                                         List.of(),
-                                        false))
+                                        false,
+                                        PathTracer.Trace.NONE))
                         .toList();
         return new ExplainReport(
                         at(0),

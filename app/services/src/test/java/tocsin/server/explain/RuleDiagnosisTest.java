@@ -136,7 +136,8 @@ class RuleDiagnosisTest implements RuleSource {
                 groups,
                 new RejectionSearch(history, NOW),
                 new LoadFailures(history, NOW, _ -> true),
-                new AbsentRules(this, groups, history, NOW));
+                new AbsentRules(this, groups, history, FileDifference.Report.NONE, NOW),
+                new ConfigDifferences(FileDifference.Report.NONE, history, NOW));
     }
 
     @ParameterizedTest

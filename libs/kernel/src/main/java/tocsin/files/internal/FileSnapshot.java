@@ -2,8 +2,10 @@ package tocsin.files.internal;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The files that one load of a configuration has read, so that it can be repeated after they have
@@ -14,6 +16,11 @@ import java.util.TreeMap;
 /// @param matches the paths that each pattern has matched
 public record FileSnapshot(Map<String, byte[]> contents, Map<String, List<String>> matches) {
     private static final ScopedValue<FileSnapshot> CURRENT = ScopedValue.newInstance();
+
+    private static final String IN = " in ";
+
+    /// A pattern, and the files that it has matched.
+    public record Search(String glob, Path folder, Set<String> matched) {}
 
     /// An empty snapshot, through which the current files are read.
     public FileSnapshot() {
@@ -51,9 +58,23 @@ public record FileSnapshot(Map<String, byte[]> contents, Map<String, List<String
         List<String> names =
                 getOrRead(
                         CURRENT.get().matches,
-                        glob + " in " + folder,
+                        glob + IN + folder,
                         () -> disk.call().stream().map(Path::toString).toList());
         return names.stream().map(Path::of).toList();
+    }
+
+    /// The patterns that the load has searched for.
+    public List<Search> searches() {
+        var searches = new ArrayList<Search>();
+        matches.forEach((key, names) -> {
+            int at = key.lastIndexOf(IN);
+            searches.add(
+                    new Search(
+                            key.substring(0, at),
+                            Path.of(key.substring(at + IN.length())),
+                            Set.copyOf(names)));
+        });
+        return searches;
     }
 
     private static String key(Path file) {

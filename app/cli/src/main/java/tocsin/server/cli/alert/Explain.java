@@ -110,6 +110,17 @@ public final class Explain implements Callable<Integer> {
                                         : ""));
         out.line("  " + rule.path("expression").asText());
         printIfDifferent(rule, verdict, out);
+        printPath(rule, out);
+    }
+
+    private static void printPath(JsonNode part, ReportPrinter out) {
+        part.path("path")
+                .forEach(each ->
+                        out.line(
+                                "  %-10s  %s"
+                                        .formatted(
+                                                each.path("title").asText(),
+                                                each.path("text").asText())));
     }
 
     private static void printIfDifferent(JsonNode part, String verdict, ReportPrinter out) {
@@ -135,6 +146,7 @@ public final class Explain implements Callable<Integer> {
                         + since);
         globals.streams().out().print("  " + Output.labels(alert.path("labels")) + "\n");
         printIfDifferent(alert, verdict, out);
+        printPath(alert, out);
         for (JsonNode route : alert.path("routes")) {
             if (route.path("integrations").isEmpty()) {
                 out.line("  " + route.path("receiver").asText() + ": no integrations");

@@ -10,9 +10,11 @@ import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.EventLine;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.RuleReport;
+import tocsin.server.explain.path.Finding;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Writes the fields of explanations and events. Times are RFC 3339, in UTC.
@@ -31,7 +33,8 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
                     json.writeNumberField("alerts", outcome.getValue());
                 });
         context(report);
-        JsonFields.objects(json, "alerts", report.alerts(), this::alert);
+        JsonFields.objects(
+                json, "alerts", report.alerts(), each -> alert(each, report.verdictOf(each)));
         json.writeBooleanField("more", report.more());
     }
 
@@ -62,15 +65,30 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         json.writeStringField("state", rule.state().word());
         json.writeStringField("verdict", rule.verdict());
         json.writeStringField("code", rule.reason().code());
+        path(rule.path());
     }
 
-    void alert(AlertReport alert) throws IOException {
-        json.writeStringField("verdict", alert.verdict());
+    private void path(List<Finding> path) throws IOException {
+        JsonFields.objects(
+                json,
+                "path",
+                path,
+                finding -> {
+                    json.writeStringField("stage", finding.stage().word());
+                    json.writeStringField("kind", finding.kind().word());
+                    json.writeStringField("title", finding.title());
+                    json.writeStringField("text", finding.text());
+                });
+    }
+
+    void alert(AlertReport alert, String verdict) throws IOException {
+        json.writeStringField("verdict", verdict);
         json.writeStringField("code", alert.reason().code());
         json.writeStringField("name", alert.name());
         json.writeStringField("fingerprint", alert.fingerprint().toString());
         json.writeStringField("state", alert.state());
         JsonFields.labels(json, "labels", alert.labels());
+        path(alert.path());
         if (alert.current().isPresent()) {
             current(alert.current().get());
         }

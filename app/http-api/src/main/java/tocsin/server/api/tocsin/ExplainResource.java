@@ -57,7 +57,8 @@ public final class ExplainResource {
             var fields = new ExplainJson(json, service.source().history()::host);
             json.writeStartObject();
             if (singleAlert) {
-                fields.alert(report.alerts().getFirst());
+                fields.alert(
+                        report.alerts().getFirst(), report.verdictOf(report.alerts().getFirst()));
                 fields.context(report);
             } else {
                 fields.report(report);
@@ -79,6 +80,7 @@ public final class ExplainResource {
                                     + (context.isEmpty()
                                             ? ""
                                             : " (" + String.join("; ", context) + ")"));
+                    json.writeStringField("verdict", report.verdict());
                     json.writeStringField("code", report.reason().code());
                     new ExplainJson(json, UnaryOperator.identity()).notes(report);
                     JsonFields.strings(json, "suggestions", report.suggestions());

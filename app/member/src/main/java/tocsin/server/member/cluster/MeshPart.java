@@ -42,6 +42,10 @@ public final class MeshPart {
     private static final String SCOPES = "scopes";
     private static final String TENANT_GROUPS = "tenant-groups";
     private static final String GROUP_KEYS = "paused-and-source-tenants";
+
+    /// The capability of members that report how their files differ from what they run.
+    public static final String FILE_DIFFERENCES = "file-differences";
+
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
@@ -94,6 +98,7 @@ public final class MeshPart {
                         Set.of(
                                 Mesh.CONFLICT_REPLIES,
                                 HistoryReplication.CAPABILITY,
+                                FILE_DIFFERENCES,
                                 SCOPES,
                                 GROUP_KEYS));
         if (settings.hasTenants()) {

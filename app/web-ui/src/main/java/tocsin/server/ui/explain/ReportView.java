@@ -59,7 +59,15 @@ record ReportView(
                         .map(name -> new Suggestion(name, explainLink(name)))
                         .toList(),
                 report.rules(),
-                report.alerts().stream().map(alert -> section(alert, verdict, source)).toList(),
+                report.alerts().stream()
+                        .map(alert ->
+                                section(
+                                        alert,
+                                        report.verdictOf(alert).equals(verdict)
+                                                ? ""
+                                                : alert.verdict(),
+                                        source))
+                        .toList(),
                 report.more());
     }
 
@@ -69,11 +77,12 @@ record ReportView(
                 .toString();
     }
 
-    private static AlertSection section(AlertReport alert, String verdict, ExplainSource source) {
+    private static AlertSection section(
+            AlertReport alert, String ownVerdict, ExplainSource source) {
         return new AlertSection(
                 alert,
                 alert.state().equals("forgotten") ? "ended" : alert.state(),
-                alert.verdict().equals(verdict) ? "" : alert.verdict(),
+                ownVerdict,
                 AlertRow.chips(alert.labels(), AlertQuery.ALL),
                 alert.current().isPresent(),
                 alert.current()

@@ -47,7 +47,8 @@ public final class WhyPage {
                     uri);
         }
         ExplainReport report = service.explain(Fingerprint.parse(text), Optional.empty());
-        String verdict = report.isEmpty() ? report.verdict() : report.alerts().getFirst().verdict();
+        String verdict =
+                report.isEmpty() ? report.verdict() : report.verdictOf(report.alerts().getFirst());
         var page =
                 new Page(
                         "why",

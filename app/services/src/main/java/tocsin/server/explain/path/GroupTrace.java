@@ -1,0 +1,113 @@
+package tocsin.server.explain.path;
+
+import static tocsin.duration.DurationText.format;
+
+import tocsin.labels.Labels;
+import tocsin.routing.Route;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Says with which alerts an alert is notified, and which similar one is notified apart.
+record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others) {
+    private static final int MAX_COMPARED = 500;
+
+    List<Finding> findings(RoutePath path) {
+        Route route = path.route();
+        if (!config.shows(path) || config.reach().discards(route.receiver())) {
+            return List.of();
+        }
+        Labels group = route.possibleGroups(alert.labels()).getLast();
+        Instant at = alert.decidedAt();
+        List<String> members =
+                others.stream()
+                        .filter(each -> each.firesAt(at))
+                        .map(Episode::labels)
+                        .filter(each ->
+                                route.possibleGroups(each).getLast().equals(group)
+                                        && takes(each, route))
+                        .limit(MAX_COMPARED)
+                        .map(Words::alert)
+                        .toList();
+        var text =
+                new StringBuilder(
+                        "For %s, %s puts it in %s"
+                                .formatted(
+                                        route.receiver(),
+                                        setting(route),
+                                        route.groupBy().all()
+                                                ? "a group of its own"
+                                                : "the group " + Words.cut(group.toString())));
+        text.append(
+                members.isEmpty()
+                        ? ""
+                        : ", with "
+                                + members.getFirst()
+                                + (members.size() == 1
+                                        ? ""
+                                        : " and "
+                                                + (members.size() == MAX_COMPARED
+                                                        ? "many"
+                                                        : members.size() - 1)
+                                                + " more"));
+        List<String> missing =
+                route.groupBy().names().stream().filter(name -> !alert.labels().has(name)).toList();
+        if (!missing.isEmpty()) {
+            text.append("; it has no label ").append(Words.some(missing));
+        }
+        text.append(
+                " (group_wait: %s, group_interval: %s, repeat_interval: %s)"
+                        .formatted(
+                                format(route.groupWait()),
+                                format(route.groupInterval()),
+                                format(route.repeatInterval())));
+        var findings = new ArrayList<>(List.of(Stage.GROUP.decided(text.toString())));
+        if (route.repeatInterval().compareTo(route.groupInterval()) < 0) {
+            findings.add(
+                    Stage.GROUP.missed(
+                            "The repeat_interval of %s does not apply, because a repeat waits for the group_interval of %s"
+                                    .formatted(
+                                            format(route.repeatInterval()),
+                                            format(route.groupInterval()))));
+        }
+        apart(route).ifPresent(findings::add);
+        return findings;
+    }
+
+    private boolean takes(Labels other, Route route) {
+        return config.pipeline().route().match(other).contains(route);
+    }
+
+    private static String setting(Route route) {
+        return "group_by: " + names(route);
+    }
+
+    static String names(Route route) {
+        return route.groupBy().all() ? "['...']" : route.groupBy().names().toString();
+    }
+
+    /// The most similar alert of the same name in another group of the route.
+    private Optional<Finding> apart(Route route) {
+        Labels own = alert.labels();
+        Labels group = route.groupBy().of(own);
+        return others.stream()
+                .filter(each -> !each.isPending())
+                .map(Episode::labels)
+                .filter(each -> each.get(Labels.ALERT_NAME).equals(own.get(Labels.ALERT_NAME)))
+                .limit(MAX_COMPARED)
+                .filter(each -> !route.groupBy().of(each).equals(group) && takes(each, route))
+                .min(Comparator.comparingInt(each -> Words.differing(own, each).size()))
+                .map(other ->
+                        Stage.GROUP.missed(
+                                "The alert %s is notified separately, because it differs in %s and the route has %s"
+                                        .formatted(
+                                                Words.alert(other),
+                                                Words.some(
+                                                        Words.differing(
+                                                                group, route.groupBy().of(other))),
+                                                setting(route))));
+    }
+}

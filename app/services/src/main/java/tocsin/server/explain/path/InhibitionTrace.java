@@ -1,0 +1,237 @@
+package tocsin.server.explain.path;
+
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import static java.util.stream.Collectors.joining;
+
+import tocsin.alert.Alert;
+import tocsin.alerts.Tracked;
+import tocsin.inhibit.InhibitRule;
+import tocsin.inhibit.Inhibitor;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.pipeline.DeliveryStatus;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Says which rule inhibits an alert, and which rule and source nearly did.
+record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> others) {
+    /// For each rule, among the sources with the fewest differing labels.
+    private static final int MAX_COMPARED = 200;
+
+    Stream<Finding> applied() {
+        List<Fingerprint> ids = alert.inhibitedBy();
+        Labels target = alert.labels();
+        return others.stream()
+                .map(Episode::labels)
+                .filter(each -> ids.contains(each.fingerprint()))
+                .flatMap(source ->
+                        config.inhibitRules().stream()
+                                .filter(rule -> inhibits(rule, source, target))
+                                .map(rule ->
+                                        Stage.MUTING.decided(
+                                                "%s applies, with the source %s: %s"
+                                                        .formatted(
+                                                                name(rule),
+                                                                Words.alert(source),
+                                                                rule.equal().isEmpty()
+                                                                        ? "it has no equal, so any"
+                                                                                + " source inhibits"
+                                                                                + " every target"
+                                                                        : rule.equal().stream()
+                                                                                .map(label ->
+                                                                                        Words.label(
+                                                                                                        target,
+                                                                                                        label)
+                                                                                                + (target
+                                                                                                                .has(
+                                                                                                                        label)
+                                                                                                        ? ""
+                                                                                                        : ", which"
+                                                                                                              + " counts"
+                                                                                                              + " as equal"))
+                                                                                .collect(
+                                                                                        joining(
+                                                                                                " and ",
+                                                                                                "both have"
+                                                                                                    + " ",
+                                                                                                ""))))))
+                .limit(1);
+    }
+
+    /// Asks the pipeline's own inhibitor about one rule and one firing source.
+    private static boolean inhibits(InhibitRule rule, Labels source, Labels target) {
+        Instant at = Instant.EPOCH;
+        var inhibitor = new Inhibitor(List.of(rule));
+        inhibitor.observe(
+                new Tracked(new Alert(source, Labels.EMPTY, at, at.plusSeconds(1), at, "", false)),
+                at);
+        return inhibitor.muting(target, at).isPresent();
+    }
+
+    Stream<NearMiss> nearMisses() {
+        Instant at = alert.decidedAt();
+        return config.inhibitRules().stream().flatMap(rule -> nearMiss(rule, at).stream());
+    }
+
+    private Optional<NearMiss> nearMiss(InhibitRule rule, Instant at) {
+        Labels target = alert.labels();
+        if (rule.isSource(target) && !rule.isTarget(target)) {
+            return reversed(rule, at);
+        }
+        List<Unmet> own =
+                Unmet.failing(rule.target(), target).stream()
+                        .map(each -> Unmet.of(each, alert))
+                        .toList();
+        // A rule for other alerts is near only if something ties this alert to its source.
+        boolean isForOthers =
+                !own.stream().allMatch(Unmet::isSlight)
+                        && rule.equal().stream().noneMatch(target::has)
+                        && Unmet.failing(rule.target(), target).stream()
+                                .anyMatch(Unmet::namesOneAlert);
+        if (own.size() > 1 || isForOthers) {
+            return Optional.empty();
+        }
+        List<NearMiss> pairs =
+                nearestSources(rule)
+                        .map(source -> pair(rule, source, own, at))
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (pairs.stream().anyMatch(each -> each.unmet().isEmpty())) {
+            return Optional.empty();
+        }
+        return pairs.stream()
+                .filter(NearMiss::isNear)
+                .min(NearMiss.ORDER)
+                .or(() ->
+                        Optional.of(
+                                        new NearMiss(
+                                                name(rule),
+                                                List.of(
+                                                        new Unmet(
+                                                                "no source"
+                                                                        + (rule.equal().isEmpty()
+                                                                                ? ""
+                                                                                : " with the same "
+                                                                                        + String
+                                                                                                .join(
+                                                                                                        ", ",
+                                                                                                        rule
+                                                                                                                .equal()))
+                                                                        + " was firing",
+                                                                false)),
+                                                0))
+                                .filter(_ -> own.isEmpty()));
+    }
+
+    private Stream<Episode> nearestSources(InhibitRule rule) {
+        var byDistance = new TreeMap<Integer, List<Episode>>();
+        for (Episode other : others) {
+            int failed = 0;
+            for (Matcher each : rule.source()) {
+                failed += each.matches(other.labels()) ? 0 : 2;
+            }
+            for (String label : rule.equal()) {
+                failed += other.labels().get(label).equals(alert.labels().get(label)) ? 0 : 1;
+            }
+            List<Episode> equallyFar = byDistance.computeIfAbsent(failed, _ -> new ArrayList<>());
+            if (equallyFar.size() < MAX_COMPARED) {
+                equallyFar.add(other);
+            }
+        }
+        return byDistance.headMap(NearMiss.MAX_UNMET, true).values().stream().flatMap(List::stream);
+    }
+
+    private Optional<NearMiss> reversed(InhibitRule rule, Instant at) {
+        List<String> common = rule.common(alert.labels());
+        return others.stream()
+                .filter(each ->
+                        each.firesAt(at)
+                                && rule.isTarget(each.labels())
+                                && rule.common(each.labels()).equals(common)
+                                && rule.reaches(alert.labels(), each.labels()))
+                .findFirst()
+                .map(other ->
+                        new NearMiss(
+                                name(rule),
+                                List.of(
+                                        new Unmet(
+                                                "the alert is its source and not its target, so it"
+                                                        + " inhibits "
+                                                        + Words.alert(other.labels()),
+                                                false)),
+                                1));
+    }
+
+    /// Empty if the other alert has nothing to do with the rule.
+    private Optional<NearMiss> pair(InhibitRule rule, Episode other, List<Unmet> own, Instant at) {
+        Labels source = other.labels();
+        Labels target = alert.labels();
+        String name = "the source " + DeliveryStatus.name(source);
+        List<Matcher> failing = Unmet.failing(rule.source(), source);
+        var unmet = new ArrayList<Unmet>();
+        failing.forEach(each -> unmet.add(Unmet.of(each, source, name)));
+        int held = config.distinctive(rule.source()) - config.distinctive(failing);
+        if (held == 0 && !unmet.stream().allMatch(Unmet::isSlight)) {
+            return Optional.empty();
+        }
+        unmet.addAll(own);
+        for (String label :
+                Words.differing(source.retain(rule.equal()), target.retain(rule.equal()))) {
+            unmet.add(
+                    new Unmet(
+                            "%s must be equal, and %s has %s while the alert has %s"
+                                    .formatted(
+                                            label,
+                                            name,
+                                            Words.label(source, label),
+                                            Words.label(target, label)),
+                            source.has(label) != target.has(label)
+                                    || SimilarNames.areAlike(
+                                            source.get(label), target.get(label))));
+        }
+        if (unmet.isEmpty() && !inhibits(rule, source, target)) {
+            unmet.add(
+                    rule.reaches(source, target)
+                            ? new Unmet(
+                                    "the alert and "
+                                            + name
+                                            + " each match both sides, and such alerts do not"
+                                            + " inhibit each other",
+                                    true)
+                            : new Unmet(
+                                    name
+                                            + " belongs to a team, and inhibits only that team's"
+                                            + " alerts",
+                                    false));
+        }
+        if (!other.firesAt(at)) {
+            unmet.add(new Unmet(name + " " + timing(other, at), true));
+        }
+        return Optional.of(new NearMiss(name(rule), unmet, held));
+    }
+
+    private static String timing(Episode source, Instant at) {
+        if (source.isPending()) {
+            return "is only pending, since " + time(source.start());
+        }
+        return source.start().isAfter(at)
+                ? "arrived at %s, too late for the decision at %s"
+                        .formatted(time(source.start()), time(at))
+                : "had ended at " + time(source.end().orElse(at));
+    }
+
+    private static String name(InhibitRule rule) {
+        return "The inhibition " + (rule.name().isEmpty() ? "" : rule.name() + " ") + sides(rule);
+    }
+
+    static String sides(InhibitRule rule) {
+        return "of " + Words.matchers(rule.target()) + " by " + Words.matchers(rule.source());
+    }
+}

@@ -1,0 +1,91 @@
+package tocsin.server.explain.path;
+
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import tocsin.history.Event;
+import tocsin.history.EventData;
+import tocsin.labels.Labels;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Says where an alert comes from, and what keeps it firing.
+record OriginTrace(TracedAlert alert, List<Episode> others) {
+    /// A sender that refreshes its alerts gives them a nearer end.
+    private static final Duration DISTANT_END = Duration.ofMinutes(30);
+
+    /// An alert that starts this close to the end of a similar one has replaced it.
+    private static final Duration REPLACED_WITHIN = Duration.ofMinutes(5);
+
+    List<Finding> findings() {
+        return Stream.of(posted(), expired(), replaced())
+                .flatMap(Optional::stream)
+                .map(Stage.ALERT::decided)
+                .toList();
+    }
+
+    private Optional<String> posted() {
+        return TracedAlert.last(
+                        alert.latest(),
+                        each ->
+                                each.kind() == Event.Kind.RECEIVED
+                                        && each.data() instanceof EventData.Lifetime times
+                                        && !times.fromRule())
+                .map(_ ->
+                        "It was posted to the API, and not raised by a rule here"
+                                + alert.current()
+                                        .map(found -> found.alert().alert().endsAt())
+                                        .filter(alert.at().plus(DISTANT_END)::isBefore)
+                                        .map(end ->
+                                                "; it fires until "
+                                                        + time(end)
+                                                        + " unless its sender resolves it")
+                                        .orElse(""));
+    }
+
+    private Optional<String> expired() {
+        return TracedAlert.last(
+                        alert.latest(),
+                        each -> each.kind() == Event.Kind.EXPIRED && alert.current().isEmpty())
+                .map(_ ->
+                        "It counts as resolved, because its sender did not refresh it before its"
+                                + " endsAt or resolve_timeout");
+    }
+
+    private Optional<String> replaced() {
+        Labels own = alert.labels();
+        Instant start = alert.start();
+        return others.stream()
+                .filter(each ->
+                        each.end()
+                                        .filter(end ->
+                                                Duration.between(start, end)
+                                                                        .abs()
+                                                                        .compareTo(REPLACED_WITHIN)
+                                                                < 0
+                                                        && Duration.between(start, end)
+                                                                        .compareTo(
+                                                                                Duration.between(
+                                                                                        each
+                                                                                                .start(),
+                                                                                        start))
+                                                                < 0)
+                                        .isPresent()
+                                && each.labels()
+                                        .get(Labels.ALERT_NAME)
+                                        .equals(own.get(Labels.ALERT_NAME)))
+                .filter(each -> Words.differing(own, each.labels()).size() == 1)
+                .findFirst()
+                .map(other -> {
+                    String label = Words.differing(own, other.labels()).getFirst();
+                    return "With %s, it is another alert than the one with %s that ended at %s"
+                            .formatted(
+                                    Words.label(own, label),
+                                    Words.label(other.labels(), label),
+                                    time(other.end().orElseThrow()));
+                });
+    }
+}

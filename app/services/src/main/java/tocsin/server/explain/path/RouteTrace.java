@@ -1,0 +1,330 @@
+package tocsin.server.explain.path;
+
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import tocsin.config.RoutingFragment;
+import tocsin.history.Event;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.pipeline.DeliveryStatus;
+import tocsin.routing.Route;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+// only asks of the other routes what kept the alert from them.
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Says which routes an alert takes, and which it nearly took. [Route#match] decides; this class
+final class RouteTrace {
+    private final RunningConfig config;
+    private final TracedAlert alert;
+    private final List<Route> matched;
+    private final List<RoutePath> taken = new ArrayList<>();
+    private final List<Candidate> candidates = new ArrayList<>();
+
+    private record Candidate(RoutePath path, List<Unmet> unmet) {}
+
+    RouteTrace(RunningConfig config, TracedAlert alert) {
+        this.config = config;
+        this.alert = alert;
+        Route root = config.pipeline().route();
+        this.matched = root.match(alert.labels());
+        visit(new RoutePath(List.of(root)), List.of());
+    }
+
+    private void visit(RoutePath path, List<Unmet> unmet) {
+        Optional<RoutePath> firstMatch = Optional.empty();
+        Optional<RoutePath> stop = Optional.empty();
+        for (Route child : path.route().children()) {
+            RoutePath below = path.to(child);
+            List<Matcher> failing =
+                    child.matchers().stream()
+                            .filter(each -> !each.matches(alert.labels()))
+                            .toList();
+            var all = new ArrayList<>(unmet);
+            failing.forEach(each -> all.add(Unmet.of(each, alert)));
+            stop.flatMap(earlier -> takenBy(earlier, child, failing)).ifPresent(all::add);
+            if (all.size() <= NearMiss.MAX_UNMET) {
+                visit(below, all);
+            }
+            if (failing.isEmpty()) {
+                firstMatch = firstMatch.or(() -> Optional.of(below));
+                stop = stop.or(() -> Optional.of(below).filter(_ -> !child.continues()));
+            }
+        }
+        if (matched.contains(path.route())) {
+            taken.add(path);
+        } else if (firstMatch.isEmpty()) {
+            candidates.add(new Candidate(path, unmet));
+        } else if (unmet.isEmpty() && (path.top().isPresent() || stop.isEmpty())) {
+            candidates.add(
+                    new Candidate(
+                            path,
+                            List.of(
+                                    new Unmet(
+                                            "its child "
+                                                    + firstMatch.get().name()
+                                                    + " matches, and a route notifies only if no"
+                                                    + " child does"
+                                                    + (stop.isEmpty()
+                                                            ? ", even with continue: true"
+                                                            : ""),
+                                            false))));
+        }
+    }
+
+    /// Empty if both routes choose by a label that fails the later one, because only one is then
+    /// meant to match.
+    private Optional<Unmet> takenBy(RoutePath earlier, Route later, List<Matcher> failing) {
+        Set<String> chosenBy =
+                earlier.route().matchers().stream().map(Matcher::name).collect(Collectors.toSet());
+        if (failing.stream().map(Matcher::name).anyMatch(chosenBy::contains)) {
+            return Optional.empty();
+        }
+        String name = config.shows(earlier) ? "the earlier " + earlier.name() : "an earlier route";
+        return Optional.of(
+                new Unmet(
+                        name + " matches and has no continue: true",
+                        !later.matchers().isEmpty() && !refines(earlier.route(), later)));
+    }
+
+    /// Whether a route is an exception to a later one.
+    private static boolean refines(Route earlier, Route later) {
+        return earlier.matchers().size() > later.matchers().size()
+                && earlier.matchers().containsAll(later.matchers());
+    }
+
+    List<RoutePath> taken() {
+        return taken;
+    }
+
+    /// The groups that the history has for the alert, and that no route gives it now.
+    private List<Event> formerGroups() {
+        return alert.latest().stream()
+                .filter(each -> each.kind() == Event.Kind.GROUPED)
+                .filter(each -> matched.stream().noneMatch(route -> alert.isOn(route, each)))
+                .toList();
+    }
+
+    /// Whether the alert was last routed by another configuration, of which today's says nothing.
+    boolean isOutdated() {
+        return alert.current().isEmpty()
+                && TracedAlert.last(alert.latest(), each -> each.kind() == Event.Kind.GROUPED)
+                        .filter(formerGroups()::contains)
+                        .isPresent();
+    }
+
+    List<Finding> findings() {
+        var findings = new ArrayList<Finding>();
+        TracedAlert.last(formerGroups(), _ -> true)
+                .ifPresent(former ->
+                        findings.add(
+                                Stage.ROUTE.differs(
+                                        "The routing has changed: at %s the alert joined the group %s of %s, and now it matches the %s"
+                                                .formatted(
+                                                        time(former.at()),
+                                                        Words.cut(former.group()),
+                                                        former.receiver(),
+                                                        Words.some(
+                                                                taken.stream()
+                                                                        .map(RoutePath::name)
+                                                                        .toList())))));
+        if (isOutdated()) {
+            return findings;
+        }
+        taken.forEach(path -> findings.add(Stage.ROUTE.decided(decision(path))));
+        Map<Boolean, List<Candidate>> byRelation =
+                candidates.stream()
+                        .filter(each ->
+                                makesADifference(each)
+                                        && config.shows(each.path())
+                                        && nearMiss(each).isNear())
+                        .filter(each -> otherTeam(each).isEmpty() || nearMiss(each).isSlight())
+                        .collect(
+                                Collectors.partitioningBy(each ->
+                                        nearMiss(each).isSlight()
+                                                || held(each) > 0
+                                                || failing(each).isEmpty()));
+        Stream<NearMiss> routes =
+                Stream.concat(
+                        byRelation.getOrDefault(true, List.of()).stream().map(this::nearMiss),
+                        byLabel(byRelation.getOrDefault(false, List.of())));
+        List<String> unused = config.unusedReceivers(alert.labels());
+        findings.addAll(
+                NearMiss.closest(
+                        Stage.ROUTE,
+                        Stream.concat(
+                                routes,
+                                unused.stream()
+                                        .limit(1)
+                                        .map(_ ->
+                                                new NearMiss(
+                                                        "The receiver " + Words.some(unused),
+                                                        List.of(
+                                                                new Unmet(
+                                                                        "no route, step or fallback"
+                                                                                + " leads there",
+                                                                        false)),
+                                                        0)))));
+        return findings;
+    }
+
+    private NearMiss nearMiss(Candidate candidate) {
+        return new NearMiss("The " + candidate.path().name(), candidate.unmet(), held(candidate));
+    }
+
+    private List<Matcher> failing(Candidate candidate) {
+        return Unmet.failing(candidate.path().matchers(), alert.labels());
+    }
+
+    /// Joins the routes that merely want other values of one label. Labels that the alert has come
+    /// first.
+    private Stream<NearMiss> byLabel(List<Candidate> unrelated) {
+        return unrelated.stream()
+                .filter(each -> !Unmet.namesOneAlert(failing(each).getFirst()))
+                .collect(
+                        Collectors.groupingBy(
+                                each -> failing(each).getFirst().name(),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .entrySet()
+                .stream()
+                .sorted(Comparator.comparing(each -> !alert.labels().has(each.getKey())))
+                .map(each ->
+                        each.getValue().size() == 1
+                                ? nearMiss(each.getValue().getFirst())
+                                : new NearMiss(
+                                        "The routes "
+                                                + Words.some(
+                                                        each.getValue().stream()
+                                                                .map(one ->
+                                                                        one.path().levels()
+                                                                                + " to "
+                                                                                + one.path()
+                                                                                        .route()
+                                                                                        .receiver())
+                                                                .toList()),
+                                        List.of(
+                                                new Unmet(
+                                                        "the alert has "
+                                                                + Words.label(
+                                                                        alert.labels(),
+                                                                        each.getKey()),
+                                                        false)),
+                                        0));
+    }
+
+    private int held(Candidate candidate) {
+        return config.distinctive(
+                candidate.path().matchers().stream()
+                        .filter(each -> each.matches(alert.labels()))
+                        .toList());
+    }
+
+    private boolean makesADifference(Candidate candidate) {
+        return matched.stream()
+                        .map(RouteTrace::effect)
+                        .noneMatch(effect(candidate.path().route())::equals)
+                && taken.stream()
+                        .noneMatch(path ->
+                                path.routes().contains(candidate.path().route())
+                                        && path.route()
+                                                .receiver()
+                                                .equals(candidate.path().route().receiver()));
+    }
+
+    private static List<Object> effect(Route route) {
+        return List.of(
+                route.receiver(),
+                route.groupBy(),
+                route.groupWait(),
+                route.groupInterval(),
+                route.repeatInterval(),
+                route.muteTimeIntervals(),
+                route.activeTimeIntervals());
+    }
+
+    private String decision(RoutePath path) {
+        if (path.top().isEmpty()) {
+            return "No other route matches, so it takes the " + path.name();
+        }
+        var text = new StringBuilder("It takes the " + path.name());
+        path.matchers().stream()
+                .filter(each ->
+                        each.type() != MatchType.EQUAL
+                                && (each.type() != MatchType.MATCHES
+                                        || !alert.labels().has(each.name())))
+                .forEach(each ->
+                        text.append(
+                                "; %s holds, because the alert has %s"
+                                        .formatted(
+                                                Words.cut(each.toString()),
+                                                Words.label(alert.labels(), each.name()))));
+        if (config.shows(path)
+                && path.route()
+                        .receiver()
+                        .equals(path.routes().get(path.routes().size() - 2).receiver())) {
+            text.append("; the receiver is that of its parent");
+        }
+        if (!path.equals(taken.getLast())) {
+            text.append(
+                    "; with continue: true it also takes the next, and each route notifies by"
+                            + " itself");
+        }
+        return text.toString();
+    }
+
+    private Optional<RoutingFragment.Source> otherTeam(Candidate candidate) {
+        return candidate
+                .path()
+                .top()
+                .flatMap(config::fragmentOf)
+                .map(RoutingFragment::source)
+                .filter(file ->
+                        file.scope().filter(team -> !team.contains(alert.labels())).isPresent());
+    }
+
+    /// Names the routes of teams whose one failed condition is their scope. One without matchers of
+    /// its own counts only for an alert of no team.
+    Optional<String> outsideScope() {
+        List<RoutingFragment.Source> files =
+                candidates.stream()
+                        .filter(each -> failing(each).size() == 1)
+                        .flatMap(each ->
+                                otherTeam(each)
+                                        .filter(file ->
+                                                !file.standalone()
+                                                        && (each.path().matchers().size() > 1
+                                                                || !alert.labels()
+                                                                        .has(
+                                                                                file.scope()
+                                                                                        .orElseThrow()
+                                                                                        .label())))
+                                        .stream())
+                        .distinct()
+                        .toList();
+        return files.stream()
+                .findFirst()
+                .map(first ->
+                        "%s has %s, and only that keeps it from the routes of %s"
+                                .formatted(
+                                        DeliveryStatus.name(alert.labels()),
+                                        Words.label(
+                                                alert.labels(),
+                                                first.scope().orElseThrow().label()),
+                                        Words.some(
+                                                files.stream()
+                                                        .map(each ->
+                                                                each.file()
+                                                                        + " ("
+                                                                        + each.scope().orElseThrow()
+                                                                        + ")")
+                                                        .toList())));
+    }
+}

@@ -1,0 +1,504 @@
+package tocsin.server.explain.path;
+
+import static tocsin.duration.DurationText.format;
+import static tocsin.pipeline.DeliveryStatus.asClause;
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import tocsin.history.Event;
+import tocsin.history.EventData;
+import tocsin.history.internal.detail.Detail;
+import tocsin.labels.Fingerprint;
+import tocsin.notify.plan.SendReason;
+import tocsin.replica.Replication;
+import tocsin.routing.Route;
+import tocsin.silence.Silence;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+// the alert's notification before it.
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Says why an alert's last notification to each receiver was sent.
+///
+/// The planner's reason is in the history. The rest is what the history shows to have changed since
+record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, List<Event> edits) {
+    private static final int MAX_RECEIVERS = 5;
+
+    /// An alert that fires within this time of its end has fired "again".
+    private static final Duration RECENT = Duration.ofHours(6);
+
+    /// One notification.
+    ///
+    /// @param previous the alert's notification before it at the same integration
+    /// @param between the alert's events since then, or since it started
+    private record Send(Event event, Optional<Event> previous, List<Event> between) {
+        Optional<Event> last(Predicate<Event> wanted) {
+            return TracedAlert.last(between, wanted);
+        }
+
+        boolean isOwn(Event other) {
+            return other.group().equals(event.group()) && other.receiver().equals(event.receiver());
+        }
+
+        /// The wording is Alertmanager's, and is fixed because payloads have it.
+        Optional<SendReason> reason() {
+            return last(each -> isOwn(each) && each.kind() == Event.Kind.CLAIMED)
+                                    .map(Event::description)
+                                    .orElse(null)
+                            instanceof Detail.Attempt(String why, _)
+                    ? Stream.of(SendReason.values())
+                            .filter(each -> why.startsWith(each.text()))
+                            .findFirst()
+                    : Optional.empty();
+        }
+
+        String step() {
+            return event.description() instanceof Detail.Sent sent ? sent.escalation() : "";
+        }
+    }
+
+    /// Newest first.
+    List<Finding> findings() {
+        List<Event> events = alert.latest();
+        var findings = new LinkedHashMap<String, Finding>();
+        for (int i = events.size() - 1; i >= 0 && findings.size() < MAX_RECEIVERS; i--) {
+            Event event = events.get(i);
+            if (alert.isPage(event) && !findings.containsKey(event.receiverName())) {
+                List<Event> before = events.subList(0, i);
+                Optional<Event> previous =
+                        TracedAlert.last(
+                                before,
+                                each ->
+                                        alert.isPage(each)
+                                                && each.group().equals(event.group())
+                                                && each.receiver().equals(event.receiver()));
+                findings.put(
+                        event.receiverName(),
+                        explain(
+                                new Send(
+                                        event,
+                                        previous,
+                                        before.subList(
+                                                previous.map(before::lastIndexOf).orElse(-1) + 1,
+                                                i))));
+            }
+        }
+        return List.copyOf(findings.values());
+    }
+
+    private Finding explain(Send send) {
+        List<String> changes =
+                Stream.of(
+                                unmuted(send),
+                                unacknowledged(send),
+                                handoff(send),
+                                reconfigured(send).or(() -> regrouped(send)),
+                                fallback(send))
+                        .flatMap(Optional::stream)
+                        .toList();
+        var causes = new ArrayList<>(changes);
+        if (changes.isEmpty()) {
+            (send.previous().isPresent()
+                            ? Optional.of(again(send, send.previous().get()))
+                            : firedAgain())
+                    .ifPresent(causes::add);
+        }
+        boolean isUnusual = !causes.isEmpty();
+        if (!send.step().isEmpty() && send.previous().isEmpty()) {
+            causes.add("a step was due: " + send.step());
+        }
+        if (causes.isEmpty()) {
+            causes.add(first(send));
+        }
+        return Stage.NOTIFICATION
+                .triggered(
+                        "It went to %s%s because %s%s"
+                                .formatted(
+                                        send.event().receiverName(),
+                                        send.previous().isPresent() ? " again" : "",
+                                        String.join(", and ", causes),
+                                        retries(send)))
+                .leading(isUnusual);
+    }
+
+    private Stream<Route> routesOf(Send send) {
+        return routes.stream()
+                .map(RoutePath::route)
+                .filter(each -> each.possibleKeys(alert.labels()).contains(send.event().group()))
+                .sorted(
+                        Comparator.comparing(
+                                each -> !each.receiver().equals(send.event().receiverName())));
+    }
+
+    private String setting(Send send, String name, Function<Route, Duration> value) {
+        return name
+                + routesOf(send)
+                        .findFirst()
+                        .map(route -> " (" + format(value.apply(route)) + ")")
+                        .orElse("");
+    }
+
+    private String first(Send send) {
+        List<Event> joins =
+                send.between().stream()
+                        .filter(each ->
+                                each.kind() == Event.Kind.GROUPED
+                                        && each.group().equals(send.event().group()))
+                        .toList();
+        Optional<Event> joined =
+                joins.stream().findFirst().filter(_ -> !wasFlushedBefore(send, joins.getLast()));
+        if (send.reason().equals(Optional.of(SendReason.NEW_ALERTS))) {
+            return "the alert was new in a group that had been notified, so it waited for "
+                    + setting(send, "group_interval", Route::groupInterval);
+        }
+        return joined.map(Event::description).orElse(null) instanceof Detail.Grouped(Instant flush)
+                ? "the alert was new" + waited(send, joined.get().at(), flush)
+                : send.event().receiver() + " had not been notified of the alert yet";
+    }
+
+    private String waited(Send send, Instant joined, Instant flush) {
+        Duration wait = routesOf(send).findFirst().map(Route::groupWait).orElse(Duration.ZERO);
+        boolean wasOld =
+                wait.isPositive()
+                        && !flush.isAfter(joined)
+                        && send.last(each ->
+                                        each.data() instanceof EventData.Lifetime times
+                                                && times.startsAt().plus(wait).isBefore(joined))
+                                .isPresent();
+        if (wasOld) {
+            return ", and its startsAt was older than group_wait (" + format(wait) + ")";
+        }
+        return flush.isAfter(send.event().at())
+                ? ""
+                : ", and its group's flush was due at " + time(flush);
+    }
+
+    private String again(Send send, Event previous) {
+        String since = "the notification at " + time(previous.at());
+        return send.reason()
+                .map(reason ->
+                        switch (reason) {
+                            case REPEAT ->
+                                    "it was a repeat: the alert still fired, and "
+                                            + repeatSetting(send)
+                                            + " had passed since "
+                                            + since;
+                            case NEW_ALERTS ->
+                                    "its group grew by "
+                                            + changed(send, previous, true)
+                                            + ", and a notification lists the whole group";
+                            case SOME_RESOLVED, ALL_RESOLVED ->
+                                    changed(send, previous, false)
+                                            + " of its group resolved, and with send_resolved a"
+                                            + " notification lists the whole group";
+                            case FIRST ->
+                                    "the sending member's log lacked "
+                                            + since
+                                            + ", as after a partition, a crash, or a silence that"
+                                            + " restarted its steps";
+                        })
+                .orElse(
+                        "a member found it due again after "
+                                + since
+                                + ", and that member's reason is not on record");
+    }
+
+    private String repeatSetting(Send send) {
+        Instant at = send.event().at();
+        return routesOf(send)
+                .flatMap(route ->
+                        tracer.config().reach().of(route.receiver(), at).pages().stream()
+                                .filter(page -> page.receiver().equals(send.event().receiverName()))
+                                .flatMap(page -> page.every().stream())
+                                .filter(every -> every.compareTo(route.repeatInterval()) < 0))
+                .findFirst()
+                .map(every -> "without an acknowledgement its step's every (" + format(every) + ")")
+                .orElseGet(() -> setting(send, "repeat_interval", Route::repeatInterval));
+    }
+
+    /// The alerts that started or ended between two notifications.
+    private String changed(Send send, Event previous, boolean started) {
+        Event now = tracer.whole(send.event());
+        var ids = new LinkedHashSet<>(started ? now.firing() : now.alerts());
+        (started ? tracer.whole(previous) : now).firing().forEach(ids::remove);
+        return ids.stream().findFirst().map(tracer::name).orElse("another alert")
+                + (ids.size() > 1 ? " and " + (ids.size() - 1) + " more" : "");
+    }
+
+    private Optional<String> unmuted(Send send) {
+        // Routes with equal matchers share a group key, and one may be muted while the other sends.
+        Optional<String> receiver = routesOf(send).findFirst().map(Route::receiver);
+        return send.last(each ->
+                        each.kind().isMuting()
+                                && each.group().equals(send.event().group())
+                                && receiver.map(each.receiver()::equals).orElse(true))
+                .filter(_ -> send.previous().isEmpty() || !isOfOthers(send))
+                .map(muted ->
+                        switch (muted.description()) {
+                                    case Detail.Silenced(var ids) ->
+                                            tracer.config().silences().stream()
+                                                    .filter(each -> ids.contains(each.id()))
+                                                    .max(Comparator.comparing(Silence::endsAt))
+                                                    .map(each ->
+                                                            asClause(SilenceTrace.name(each))
+                                                                    + " "
+                                                                    + SilenceTrace.end(each))
+                                                    .orElse("its silence had ended");
+                                    case Detail.Inhibited(var sources, _) ->
+                                            inhibitionEnded(send, sources);
+                                    default ->
+                                            "its route was no longer muted ("
+                                                    + muted.detail()
+                                                    + ")";
+                                }
+                                + (send.reason().equals(Optional.of(SendReason.REPEAT))
+                                        ? ", and " + repeatSetting(send) + " had passed"
+                                        : ""));
+    }
+
+    /// Whether other alerts of the group would have caused the notification anyway.
+    private boolean isOfOthers(Send send) {
+        return send.reason()
+                .filter(reason ->
+                        reason == SendReason.SOME_RESOLVED
+                                || (reason == SendReason.NEW_ALERTS
+                                        && !Set.copyOf(
+                                                        tracer.whole(send.previous().orElseThrow())
+                                                                .firing())
+                                                .containsAll(tracer.whole(send.event()).firing())))
+                .isPresent();
+    }
+
+    private static boolean isAcknowledgement(Event event) {
+        return event.kind() == Event.Kind.ACKNOWLEDGED || event.kind() == Event.Kind.UNACKNOWLEDGED;
+    }
+
+    private Optional<String> unacknowledged(Send send) {
+        return send.last(SendTrace::isAcknowledgement)
+                .filter(_ -> send.previous().isEmpty() ? !send.step().isEmpty() : !isOfOthers(send))
+                .flatMap(last ->
+                        last.data() instanceof EventData.Acknowledged(Instant until)
+                                ? Optional.of("its acknowledgement expired at " + time(until))
+                                        .filter(_ -> !until.isAfter(send.event().at()))
+                                : Optional.of(
+                                                "its acknowledgement was withdrawn "
+                                                        + last.detail()
+                                                        + " at "
+                                                        + time(last.at()))
+                                        .filter(_ -> last.kind() == Event.Kind.UNACKNOWLEDGED));
+    }
+
+    private Optional<String> handoff(Send send) {
+        Instant from = send.previous().map(Event::at).orElseGet(alert::start);
+        return routesOf(send)
+                .flatMap(route ->
+                        new OnCallTrace(tracer.config(), alert)
+                                        .handoff(
+                                                route.receiver(),
+                                                send.event().receiverName(),
+                                                from,
+                                                send.event().at())
+                                        .stream())
+                .findFirst();
+    }
+
+    /// Whether the alert was due for a flush before an event, and so did not merely wait for one.
+    private static boolean wasFlushedBefore(Send send, Event event) {
+        return send.last(each ->
+                        each.description() instanceof Detail.Grouped(Instant flush)
+                                && flush.isBefore(event.at())
+                                && each.at().plusSeconds(1).isBefore(event.at()))
+                .isPresent();
+    }
+
+    /// Whether the notification belongs to the alert's first flush, which no later edit can have
+    /// caused.
+    private static boolean wasDue(Send send) {
+        return send.between().stream()
+                .map(Event::description)
+                .filter(Detail.Grouped.class::isInstance)
+                .findFirst()
+                .map(first ->
+                        ((Detail.Grouped) first)
+                                .nextFlush()
+                                .plusSeconds(2)
+                                .isAfter(send.event().at()))
+                .orElse(true);
+    }
+
+    /// The edit that led an alert to an integration after it had fired for a while.
+    private Optional<String> reconfigured(Send send) {
+        return edit(send, RoutingItem.Type.RECEIVER, RoutingItem.Type.ROUTE)
+                .filter(edit ->
+                        send.previous().isEmpty()
+                                && send.step().isEmpty()
+                                && ((wasFlushedBefore(send, edit) && !wasDue(send))
+                                        || regrouped(send).isPresent())
+                                && send.last(each ->
+                                                each.kind().isMuting()
+                                                        || (send.isOwn(each)
+                                                                && each.kind().isFailure()))
+                                        .isEmpty())
+                .map(SendTrace::describe);
+    }
+
+    /// Of equal events of several members, the history shows the last, which can follow the
+    /// notification.
+    private Optional<Event> edit(Send send, RoutingItem.Type... types) {
+        Instant from = send.previous().map(Event::at).orElseGet(alert::start);
+        return edits.stream()
+                .filter(each ->
+                        RoutingChanges.isOf(each, types)
+                                && each.at().isAfter(from)
+                                && each.at()
+                                        .isBefore(send.event().at().plus(Replication.CLOCKS_APART)))
+                .findFirst();
+    }
+
+    private static String describe(Event edit) {
+        return "at " + time(edit.at()) + " " + edit.detail();
+    }
+
+    private String inhibitionEnded(Send send, List<Fingerprint> sources) {
+        return "its inhibition by "
+                + sources.stream().findFirst().map(tracer::name).orElse(Detail.FOREIGN_ALERT)
+                + " had ended"
+                + tracer.episodes().stream()
+                        .filter(each -> sources.contains(each.labels().fingerprint()))
+                        .flatMap(each -> each.end().stream())
+                        .filter(end -> !end.isAfter(send.event().at()))
+                        .findFirst()
+                        .map(end -> ": that alert resolved at " + time(end))
+                        .or(() ->
+                                edit(send, RoutingItem.Type.INHIBITION)
+                                        .map(edit -> ": " + describe(edit)))
+                        .orElse("");
+    }
+
+    /// Finds a change that is not on record, such as one by a restart.
+    private Optional<String> regrouped(Send send) {
+        List<Event> joins =
+                alert.latest().stream().filter(each -> each.kind() == Event.Kind.GROUPED).toList();
+        return routesOf(send)
+                .findFirst()
+                .filter(_ -> send.previous().isEmpty())
+                .flatMap(
+                        route -> joins.stream().filter(each -> alert.isOn(route, each)).findFirst())
+                .filter(joined ->
+                        joins.stream()
+                                .anyMatch(former ->
+                                        routes.stream()
+                                                        .noneMatch(path ->
+                                                                alert.isOn(path.route(), former))
+                                                && send.last(each ->
+                                                                alert.isPage(each)
+                                                                        && each.group()
+                                                                                .equals(
+                                                                                        former
+                                                                                                .group())
+                                                                        && each.at()
+                                                                                .isBefore(
+                                                                                        joined
+                                                                                                .at()))
+                                                        .isPresent()))
+                .map(joined ->
+                        "a change of the routing put the alert in a new group at "
+                                + time(joined.at()));
+    }
+
+    private Optional<String> fallback(Send send) {
+        String receiver = send.event().receiverName();
+        return routesOf(send)
+                .findFirst()
+                .filter(route ->
+                        send.step().isEmpty()
+                                && send.previous().isEmpty()
+                                && !route.receiver().equals(receiver))
+                .flatMap(route ->
+                        tracer.config()
+                                .reach()
+                                .fallback(route.receiver())
+                                .filter(to -> to.receiver().equals(receiver))
+                                .map(to ->
+                                        "it is the fallback of %s, which could not be notified for %s"
+                                                .formatted(route.receiver(), format(to.after()))));
+    }
+
+    private Optional<String> firedAgain() {
+        Instant since = alert.start().minus(RECENT);
+        List<Event> ends =
+                alert.earlier().stream()
+                        .filter(each -> TracedAlert.isEnd(each) && each.at().isAfter(since))
+                        .toList();
+        return TracedAlert.last(ends, _ -> true)
+                .map(end ->
+                        "the alert fired again after it had %s at %s%s%s"
+                                .formatted(
+                                        end.kind().word(),
+                                        time(TracedAlert.expiry(end).orElse(end.at())),
+                                        end.kind() == Event.Kind.EXPIRED
+                                                ? ", when its sender did not refresh it before its"
+                                                        + " endsAt or resolve_timeout"
+                                                : "",
+                                        ends.size() > 1
+                                                ? " (it is flapping: "
+                                                        + (ends.size() + 1)
+                                                        + " starts within "
+                                                        + format(RECENT)
+                                                        + ")"
+                                                : ""));
+    }
+
+    private static String retries(Send send) {
+        List<Event> failed =
+                send.between().stream()
+                        .filter(each ->
+                                send.isOwn(each) && each.description() instanceof Detail.Failed)
+                        .toList();
+        return failed.isEmpty()
+                ? ""
+                : "; failed attempts had delayed it since " + time(failed.getFirst().at());
+    }
+
+    /// An acknowledgement that did not stop the last notification.
+    Stream<NearMiss> acknowledgement() {
+        Optional<Event> page = TracedAlert.last(alert.latest(), alert::isPage);
+        return page.stream()
+                .flatMap(sent ->
+                        TracedAlert.last(
+                                alert.events(),
+                                each -> isAcknowledgement(each) && each.at().isBefore(sent.at()))
+                                .filter(ack ->
+                                        ack.data() instanceof EventData.Acknowledged(Instant until)
+                                                && until.isAfter(sent.at()))
+                                .map(ack ->
+                                        new NearMiss(
+                                                "The acknowledgement ("
+                                                        + Words.cut(ack.detail())
+                                                        + ")",
+                                                List.of(
+                                                        new Unmet(
+                                                                ack.at().isBefore(alert.start())
+                                                                        ? "it ended when the alert"
+                                                                                + " did, and the"
+                                                                                + " alert has fired"
+                                                                                + " anew"
+                                                                        : "it stops only steps, and"
+                                                                                + " repeats of a"
+                                                                                + " group whose"
+                                                                                + " alerts are all"
+                                                                                + " acknowledged",
+                                                                true)),
+                                                1))
+                                .stream());
+    }
+}

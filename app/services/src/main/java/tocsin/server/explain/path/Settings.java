@@ -1,0 +1,29 @@
+package tocsin.server.explain.path;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Compares two versions of one item of a configuration.
+public final class Settings {
+    private Settings() {}
+
+    /// The settings that differ, as in `for from 1m to 5m`.
+    public static Optional<String> difference(Map<String, String> from, Map<String, String> to) {
+        List<String> changes =
+                Stream.concat(from.keySet().stream(), to.keySet().stream())
+                        .distinct()
+                        .sorted()
+                        .filter(key -> !Objects.equals(from.get(key), to.get(key)))
+                        .map(key ->
+                                "%s from %s to %s"
+                                        .formatted(
+                                                key,
+                                                Words.cut(from.getOrDefault(key, "none")),
+                                                Words.cut(to.getOrDefault(key, "none"))))
+                        .toList();
+        return Optional.of(Words.some(changes)).filter(_ -> !changes.isEmpty());
+    }
+}

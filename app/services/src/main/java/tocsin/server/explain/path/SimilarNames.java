@@ -1,0 +1,91 @@
+package tocsin.server.explain.path;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// Suggests names for a mistyped one.
+public final class SimilarNames {
+    private static final int MAX_SUGGESTIONS = 3;
+    private static final int MAX_LENGTH = 200;
+
+    private static final Pattern PORT = Pattern.compile(":\\d+$");
+
+    private SimilarNames() {}
+
+    /// The closest names that contain `typed` or differ from it in about a third of its letters.
+    public static List<String> find(String typed, Set<String> known) {
+        if (typed.length() > MAX_LENGTH || known.contains(typed)) {
+            return List.of();
+        }
+        String wanted = lower(typed);
+        return known.stream()
+                .filter(name -> !name.isEmpty() && name.length() <= MAX_LENGTH)
+                .map(name -> Map.entry(name, distance(wanted, lower(name))))
+                .filter(each ->
+                        each.getValue() <= Math.max(2, wanted.length() / 3)
+                                || lower(each.getKey()).contains(wanted))
+                .sorted(
+                        Map.Entry.<String, Integer>comparingByValue()
+                                .thenComparing(Map.Entry::getKey))
+                .limit(MAX_SUGGESTIONS)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Whether two values probably mean the same: they differ in case, by a slip of the keyboard,
+    /// in a port, or by a prefix or suffix. Values with other numbers, such as `db1` and `db2`, do
+    /// not.
+    static boolean areAlike(String one, String other) {
+        if (one.length() > MAX_LENGTH || other.length() > MAX_LENGTH) {
+            return false;
+        }
+        String a = lower(PORT.matcher(one.strip()).replaceFirst(""));
+        String b = lower(PORT.matcher(other.strip()).replaceFirst(""));
+        String shorter = a.length() <= b.length() ? a : b;
+        String longer = a.length() <= b.length() ? b : a;
+        if (shorter.length() < 2 || a.equals(b)) {
+            return a.equals(b);
+        }
+        return (longer.startsWith(shorter) && !Character.isDigit(longer.charAt(shorter.length())))
+                || (longer.endsWith(shorter)
+                        && !Character.isLetterOrDigit(
+                                longer.charAt(longer.length() - shorter.length() - 1)))
+                || (shorter.length() > 3 && digits(a).equals(digits(b)) && isSlip(a, b));
+    }
+
+    /// One letter is wrong, missing or extra, or two are swapped.
+    private static boolean isSlip(String a, String b) {
+        int distance = distance(a, b);
+        return distance == 1
+                || (distance == 2
+                        && Arrays.equals(
+                                a.chars().sorted().toArray(), b.chars().sorted().toArray()));
+    }
+
+    private static List<Integer> digits(String text) {
+        return text.chars().filter(Character::isDigit).boxed().toList();
+    }
+
+    private static String lower(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    /// The Levenshtein distance.
+    private static int distance(String a, String b) {
+        int[] row = IntStream.rangeClosed(0, b.length()).toArray();
+        for (int i = 0; i < a.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 0; j < b.length(); j++) {
+                int replaced = diagonal + (a.charAt(i) == b.charAt(j) ? 0 : 1);
+                diagonal = row[j + 1];
+                row[j + 1] = Math.min(replaced, Math.min(row[j], row[j + 1]) + 1);
+            }
+        }
+        return row[b.length()];
+    }
+}
