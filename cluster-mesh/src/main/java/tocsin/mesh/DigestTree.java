@@ -1,7 +1,11 @@
 package tocsin.mesh;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /// A tree of hash sums over a map's entries, placed by key hash. Each node has 64 children and
@@ -54,8 +58,9 @@ final class DigestTree<T extends DigestTree.Item> {
     private final long[][] sums = {new long[1], new long[WIDTH], new long[WIDTH * WIDTH]};
     private final int[][] counts = {new int[1], new int[WIDTH], new int[WIDTH * WIDTH]};
 
-    /// Allocated on demand for each node of level two, because most maps are small.
-    private final long[][] leaves = new long[WIDTH * WIDTH][];
+    /// Allocated only for the nodes of level two that have entries, because most maps are small.
+    private final List<long @Nullable []> leaves =
+            new ArrayList<long @Nullable []>(Collections.nCopies(WIDTH * WIDTH, null));
 
     private final Source<T> source;
 
@@ -96,10 +101,13 @@ final class DigestTree<T extends DigestTree.Item> {
             counts[level][index(place, level)] += count;
         }
         int parent = index(place, LEAVES - 1);
-        if (leaves[parent] == null) {
-            leaves[parent] = new long[WIDTH];
-        }
-        leaves[parent][index(place, LEAVES) % WIDTH] += hash;
+        long[] siblings = Objects.requireNonNullElseGet(leaves.get(parent), () -> new long[WIDTH]);
+        siblings[index(place, LEAVES) % WIDTH] += hash;
+        leaves.set(parent, counts[LEAVES - 1][parent] == 0 ? null : siblings);
+    }
+
+    long allocatedLeaves() {
+        return leaves.stream().filter(Objects::nonNull).count() * WIDTH;
     }
 
     long root() {
@@ -134,7 +142,7 @@ final class DigestTree<T extends DigestTree.Item> {
         if (node.level() < LEAVES) {
             return sums[node.level()][node.index()];
         }
-        long[] siblings = leaves[node.index() / WIDTH];
+        long[] siblings = leaves.get(node.index() / WIDTH);
         return siblings == null ? 0 : siblings[node.index() % WIDTH];
     }
 

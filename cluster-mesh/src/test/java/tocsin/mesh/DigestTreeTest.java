@@ -103,4 +103,17 @@ final class DigestTreeTest {
         assertThat(found).contains(changed).hasSizeLessThan(10);
         assertThat(one.at(changed.place())).containsExactly(changed);
     }
+
+    @Test
+    void entriesThatComeAndGoLeaveNothingAllocated() {
+        var digest = new DigestTree<Thing>((_, _, _) -> {});
+        digest.add(new Thing(0, 7));
+        for (long place = 1; place < 10_000; place++) {
+            digest.add(new Thing(place, place));
+            digest.remove(new Thing(place, place));
+        }
+
+        assertThat(digest.allocatedLeaves()).isEqualTo(DigestTree.WIDTH);
+        assertThat(digest.children(new DigestTree.Node(2, 0))).startsWith(7, 0);
+    }
 }
