@@ -151,6 +151,7 @@ public final class AlertPipeline {
         var entries = parts.replication().open(new LogSchema(), loop);
         this.log = openLog(entries, settings, registry);
         this.alerts = openAlerts(parts, settings, registry);
+        silences.cacheOnly(alert -> alerts.tracked(alert) != null);
         this.acks =
                 new Acknowledgements(
                         parts.replication().open(new AckSchema(settings.retention()), loop),

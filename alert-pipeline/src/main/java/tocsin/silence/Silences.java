@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +49,7 @@ public final class Silences {
     private final Map<String, MatcherIndex.Entry<Version>> indexed = new HashMap<>();
     private final BoundedMatching matching = new BoundedMatching();
     private FingerprintMap<CachedMatches> cache = new FingerprintMap<>();
+    private Predicate<Fingerprint> isStored = _ -> true;
     private final List<Runnable> listeners = new ArrayList<>();
 
     /// The versions that [#adopt] wrote, until they are superseded.
@@ -257,7 +259,9 @@ public final class Silences {
         CachedMatches cached = cache.get(alert.fingerprintBits());
         if (cached == null) {
             cached = new CachedMatches();
-            cache.put(alert.fingerprintBits(), cached);
+            if (isStored.test(alert.fingerprint())) {
+                cache.put(alert.fingerprintBits(), cached);
+            }
         }
         if (cached.upTo == index.sequence() && cached.matching.isEmpty()) {
             return cached.matching;
@@ -296,6 +300,16 @@ public final class Silences {
 
     private static boolean isExpired(Silence silence, Instant now) {
         return silence.state(now) == Silence.State.EXPIRED;
+    }
+
+    /// Limits the cache to the alerts for which [#forget] will be called. A delayed notification
+    /// can ask about an alert after that.
+    public void cacheOnly(Predicate<Fingerprint> stored) {
+        isStored = stored;
+    }
+
+    int cachedAlerts() {
+        return cache.size();
     }
 
     /// Removes an alert from the cache.

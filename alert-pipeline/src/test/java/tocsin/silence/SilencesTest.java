@@ -2,6 +2,7 @@ package tocsin.silence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
@@ -28,8 +29,8 @@ final class SilencesTest {
                     () -> "made",
                     new SilenceLimits(0, 0, Duration.ofDays(5)));
 
-    @Test
-    void aSilenceAppliesAgainAfterTheClockStepsBack() {
+    @BeforeEach
+    void silenceForAnHour() {
         Instant now = loop.now();
         silences.put(
                 new SilenceRequest(
@@ -41,6 +42,20 @@ final class SilencesTest {
                         "quiet",
                         Map.of()));
         loop.settle();
+    }
+
+    @Test
+    void anAlertThatIsNoLongerStoredIsMutedButNotCached() {
+        silences.cacheOnly(ALERT.fingerprint()::equals);
+
+        assertThat(silences.muting(ALERT, loop.now())).containsExactly("made");
+        assertThat(silences.muting(ALERT.with("pod", "gone"), loop.now())).containsExactly("made");
+        assertThat(silences.cachedAlerts()).isEqualTo(1);
+    }
+
+    @Test
+    void aSilenceAppliesAgainAfterTheClockStepsBack() {
+        Instant now = loop.now();
         assertThat(silences.muting(ALERT, now)).containsExactly("made");
         assertThat(silences.muting(ALERT, now.plus(Duration.ofHours(2)))).isEmpty();
         assertThat(silences.muting(ALERT, now.plusSeconds(9))).containsExactly("made");
