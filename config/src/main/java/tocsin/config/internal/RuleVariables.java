@@ -26,7 +26,14 @@ public final class RuleVariables {
 
     /// One that is not set stays, with a warning, because to Prometheus it is valid text.
     static String expand(
-            String file, String text, Map<String, String> environment, Problems problems) {
+            String file, String text, Map<String, String> variables, Problems problems) {
+        // `kubernetes sync-rules` writes such files from the objects of any namespace.
+        boolean isOwn = !file.endsWith(".k8s.yml");
+        Map<String, String> environment = isOwn ? variables : Map.of();
+        String reason =
+                isOwn
+                        ? "that environment variable is not set"
+                        : "rules from Kubernetes objects get no environment variables";
         var unset = new TreeSet<String>();
         String expanded =
                 VARIABLE.matcher(text)
@@ -40,12 +47,7 @@ public final class RuleVariables {
         unset.forEach(variable ->
                 problems.warn(
                         new Problems.Problem(
-                                file,
-                                0,
-                                "",
-                                variable
-                                        + " stays as text, because that environment variable is not"
-                                        + " set")));
+                                file, 0, "", variable + " stays as text, because " + reason)));
         return expanded;
     }
 

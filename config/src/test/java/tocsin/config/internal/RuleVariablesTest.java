@@ -10,6 +10,15 @@ import java.util.Map;
 
 class RuleVariablesTest {
     @Test
+    void aFileFromAKubernetesObjectGetsNoVariable() {
+        var problems = new Problems();
+
+        assertThat(RuleVariables.expand("shop.r.k8s.yml", "%{A}", Map.of("A", "secret"), problems))
+                .isEqualTo("%{A}");
+        assertThat(problems.warnings()).singleElement().asString().contains("Kubernetes");
+    }
+
+    @Test
     void setVariablesAreReplacedOnceAndOthersAreReported() {
         var problems = new Problems();
         Map<String, String> environment = Map.of("A", "$1\\%{B}", "B", "");
