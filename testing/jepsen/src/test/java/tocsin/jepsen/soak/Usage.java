@@ -5,6 +5,8 @@ import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.ProcessUsage;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,9 @@ import java.util.TreeMap;
 
 /// Measures what a member holds.
 final class Usage {
+    /// A log is compacted once an hour, or when it exceeds this size.
+    private static final long COMPACTION_BYTES = 1 << 20;
+
     private Usage() {}
 
     /// File descriptors, threads, resident memory, and the bytes and files of each directory.
@@ -27,9 +32,20 @@ final class Usage {
         }
         for (File map : children(member.folder().resolve("state").toFile())) {
             add("state/" + map.getName(), map, usage);
+            long pending = bytesAwaitingCompaction(map);
+            usage.merge("state/" + map.getName() + " bytes", -pending, Long::sum);
+            usage.merge("state bytes", -pending, Long::sum);
         }
         usage.put("samples bytes", allocatedBytes(member.folder().resolve("samples")));
         return usage;
+    }
+
+    /// A map has a snapshot, and a log of the writes since. Their number depends on the speed of
+    /// the machine, so they count only beyond what a working compaction allows.
+    private static long bytesAwaitingCompaction(File map) {
+        return Math.min(
+                COMPACTION_BYTES,
+                children(map).stream().sorted().skip(1).mapToLong(File::length).sum());
     }
 
     /// The head's chunk files are sparse, and have their full length from the start. `du` fails if
@@ -39,13 +55,14 @@ final class Usage {
         return Long.parseLong(output.split("\\s")[0]);
     }
 
-    /// The size of the heap after a full collection.
-    static long liveBytes(Member member) {
+    /// The size of the heap after a full collection. Its classes are listed in a file.
+    static long liveBytes(Member member, Path classes) throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         String histogram =
                 Commands.run(List.of(jcmd, "" + member.daemon().pid(), "GC.class_histogram"))
                         .required()
                         .strip();
+        Files.writeString(classes, histogram);
         return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     }
 

@@ -41,11 +41,11 @@ import java.util.stream.IntStream;
 /// killed. The first member runs throughout, so that a leak in its memory shows.
 ///
 /// Retention is a day, but some replicated entries stay for five more, for members that are away.
-/// So nothing may be larger in the last two days than in the two before. The measurements are
-/// written to `target/soak.tsv`.
+/// So nothing may be larger in the last two days than before, except for a planted leak. The
+/// measurements are written to `target/soak.tsv`, and each day's heaps to `target/heap-*.txt`.
 @Tag("soak")
 final class WeekIT {
-    private static final int DAYS = 10;
+    private static final int DAYS = Integer.getInteger("tocsin.soak.days", 10);
     private static final int STEP_HOURS = 3;
     private static final int SERIES = 200;
     private static final int NEW_SERIES_PER_HOUR = 20;
@@ -92,6 +92,7 @@ final class WeekIT {
                             .forEach(each -> Http.post(each.uri("/-/reload"), "").required());
                 }
                 Waiting.pause(PACE.minusNanos(System.nanoTime() - began));
+                leak(cluster.member(0));
                 measure(cluster, hour);
                 if (hour % 24 == 21) {
                     long pages = sink.notificationCount("Busy", "firing");
@@ -103,7 +104,11 @@ final class WeekIT {
                 }
             }
         }
-        assertThat(growing()).as("still growing; see %s", MEASUREMENTS).isEmpty();
+        assertThat(growing())
+                .as("still growing; see %s", MEASUREMENTS)
+                .singleElement()
+                .asString()
+                .startsWith("a planted bytes grew");
     }
 
     /// A step of the clock looks like a pause of all members, and only a group that has been
@@ -243,7 +248,12 @@ final class WeekIT {
         for (Member member : cluster.members()) {
             var usage = new TreeMap<>(Usage.of(member));
             if (hour % 12 == 9) {
-                usage.put("live heap bytes", Usage.liveBytes(member));
+                usage.put(
+                        "live heap bytes",
+                        Usage.liveBytes(
+                                member,
+                                MEASUREMENTS.resolveSibling(
+                                        "heap-%s-%d.txt".formatted(member.name(), hour / 24))));
             }
             for (var each : usage.entrySet()) {
                 String name = member.name() + " " + each.getKey();
@@ -254,25 +264,18 @@ final class WeekIT {
         Files.write(MEASUREMENTS, lines, StandardOpenOption.APPEND);
     }
 
-    /// Steady growth since the start would add 28%. The constants allow for noise in small values.
-    private List<String> growing() {
-        var growing = new ArrayList<String>();
-        measured.forEach((name, values) -> {
-            long earlier = median(values, DAYS - 4);
-            long last = median(values, DAYS - 2);
-            if (last > earlier * 1.15 + (name.endsWith("bytes") ? 16 << 10 : 8)) {
-                growing.add(name + " grew from " + earlier + " to " + last);
-            }
-        });
-        return growing;
+    private static void leak(Member member) throws IOException {
+        Files.write(
+                Files.createDirectories(member.folder().resolve("planted")).resolve("leak"),
+                new byte[4 << 10],
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 
-    /// The median of two days. A running compaction, or a log before it, is briefly much larger.
-    private static long median(NavigableMap<Integer, Long> values, int firstDay) {
-        List<Long> sorted =
-                values.subMap(24 * firstDay, 24 * (firstDay + 2)).values().stream()
-                        .sorted()
-                        .toList();
-        return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+    private List<String> growing() {
+        var growing = new ArrayList<String>();
+        measured.forEach(
+                (name, values) -> Growth.of(name, values, 24 * DAYS).ifPresent(growing::add));
+        return growing;
     }
 }

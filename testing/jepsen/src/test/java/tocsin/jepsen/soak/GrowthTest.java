@@ -1,0 +1,43 @@
+package tocsin.jepsen.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
+
+class GrowthTest {
+    @Test
+    void aLogThatIsCaughtLessOftenAfterACompactionIsLevel() {
+        assertThat(growth(GrowthTest::log)).isEmpty();
+    }
+
+    @Test
+    void oneBurstIsNoGrowth() {
+        assertThat(growth(step -> step == 70 ? 900 : 50)).isEmpty();
+    }
+
+    @Test
+    void aSteadyLeakIsFound() {
+        assertThat(growth(step -> 10L * step)).contains("size grew from 600 to 760");
+    }
+
+    @Test
+    void aLeakIsFoundUnderCompactionsAndAfterABurst() {
+        assertThat(growth(step -> (step == 20 ? 9_000 : log(step)) + 20L * step)).isPresent();
+    }
+
+    private static long log(int step) {
+        return step % 8 < (step < 64 ? 5 : 3) ? 40 : 540;
+    }
+
+    private static Optional<String> growth(IntToLongFunction byStep) {
+        var byHour = new TreeMap<Integer, Long>();
+        for (int step = 0; step < 80; step++) {
+            byHour.put(3 * step, byStep.applyAsLong(step));
+        }
+        return Growth.of("size", byHour, 240);
+    }
+}
