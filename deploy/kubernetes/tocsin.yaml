@@ -203,8 +203,8 @@ spec:
             - {name: mesh-tcp, containerPort: 9094, protocol: TCP}
           # The Service still routes here for a few seconds, and not every client retries.
           lifecycle: {preStop: {sleep: {seconds: 5}}}
-          # A member that starts slowly is healthy meanwhile, except for a probe with the header.
-          startupProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 2, failureThreshold: 150}
+          # A large data directory or a small CPU limit can keep the ports closed for minutes.
+          startupProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 2, failureThreshold: 900}
           readinessProbe: {httpGet: {path: /-/healthy, port: http, httpHeaders: [{name: X-Tocsin-Probe, value: started}]}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: /-/healthy, port: http}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:

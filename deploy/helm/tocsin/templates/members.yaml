@@ -155,8 +155,8 @@ spec:
           # The Service still routes here for a few seconds, and not every client retries.
           lifecycle: {preStop: {sleep: {seconds: {{ . }}}}}
           {{- end }}
-          # A member that starts slowly is healthy meanwhile, except for a probe with the header.
-          startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 2, failureThreshold: 150}
+          # A large data directory or a small CPU limit can keep the ports closed for minutes.
+          startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 2, failureThreshold: 900}
           {{- /* /-/ready fails on a full disk, with which a member still pages. Equal disks fill together. */}}
           readinessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}, httpHeaders: [{name: X-Tocsin-Probe, value: started}]}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}

@@ -106,8 +106,7 @@ public final class Assembly {
                 SavedSnapshot.ofWebConfiguration(options)
                         .start(web ->
                                 web.call(() -> WebSetup.security(options, network, registry)));
-        var slowStart =
-                lifecycle.opened("slow start", SlowStart.watch(options.web(), security, began));
+        var slowStart = lifecycle.opened("slow start", SlowStart.watch(options, security, began));
         String external = WebSetup.externalUrl(options, security.tls().isPresent());
         var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
         MemberSettings settings = SettingsFromFlags.of(options, external, budget);

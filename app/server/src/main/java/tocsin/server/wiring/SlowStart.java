@@ -32,8 +32,12 @@ final class SlowStart implements AutoCloseable {
 
     private SlowStart() {}
 
-    static SlowStart watch(Options.Web web, WebSecurity security, Instant began) {
+    static SlowStart watch(Options options, WebSecurity security, Instant began) {
         var start = new SlowStart();
+        if (isFromChart(options.cluster())) {
+            return start;
+        }
+        Options.Web web = options.web();
         long wait = Duration.between(Instant.now(), began.plus(AFTER)).toMillis();
         if (wait > 0) {
             CompletableFuture.delayedExecutor(
@@ -44,6 +48,16 @@ final class SlowStart implements AutoCloseable {
             start.open(web, security);
         }
         return start;
+    }
+
+    /// Whether the flags are those of the Helm chart or its manifest, in any release: the label
+    /// `NAMESPACE/NAME` and the peer `NAME:9094`. Such a pod has a startup probe, so it needs no
+    /// early response. Its readiness probe is `/-/healthy` too, and would take one for a started
+    /// member.
+    private static boolean isFromChart(Options.Cluster cluster) {
+        int slash = cluster.label().indexOf('/');
+        return slash >= 0
+                && cluster.peers().contains(cluster.label().substring(slash + 1) + ":9094");
     }
 
     private void open(Options.Web web, WebSecurity security) {

@@ -1,19 +1,23 @@
 package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static tocsin.testkit.Await.eventually;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.ports.FreePort;
 import tocsin.server.flags.CommandLineReader;
+import tocsin.server.http.WebSecurity;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.testkit.SelfSignedKey;
 
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +27,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 
 import javax.net.ssl.SSLContext;
@@ -71,6 +76,32 @@ class SlowStartTest {
             for (String base : bases) {
                 assertThat(status(base + "/-/healthy", "started")).isEqualTo(200);
                 assertThat(status(base + "/-/ready", "none")).isEqualTo(200);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tocsin:9094, false", "alertmanager-tocsin-0.alertmanager-operated:9094, true"})
+    void aPodOfTheOperatorRespondsEarlyAndOneOfTheChartDoesNot(String peer, boolean early)
+            throws Exception {
+        String web = "localhost:" + FreePort.find();
+        String probes = "localhost:" + FreePort.find();
+        var request =
+                (CommandLineReader.Request.Serve)
+                        CommandLineReader.read(
+                                "--cluster.label=ops/tocsin",
+                                "--cluster.peer=" + peer,
+                                "--web.listen-address=" + web,
+                                "--web.probe-listen-address=" + probes);
+        try (var _ = SlowStart.watch(request.options(), WebSecurity.OPEN, Instant.EPOCH)) {
+            for (String address : List.of(web, probes)) {
+                String url = "http://" + address + "/-/healthy";
+                if (early) {
+                    assertThat(status(url, "none")).isEqualTo(200);
+                } else {
+                    assertThatThrownBy(() -> status(url, "none"))
+                            .isInstanceOf(ConnectException.class);
+                }
             }
         }
     }

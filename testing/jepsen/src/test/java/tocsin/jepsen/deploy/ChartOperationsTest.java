@@ -147,8 +147,13 @@ class ChartOperationsTest {
     }
 
     @Test
-    void onlyReadinessWaitsForASlowStart() throws IOException {
+    void aSlowStartIsNeitherReadyNorRestarted() throws IOException {
         var member = member(render("{}"));
+        // By these flags, a member knows that it has a startup probe, and keeps its ports closed.
+        assertThat(member.getArgs())
+                .contains("--cluster.label=ops/tocsin", "--cluster.peer=tocsin:9094");
+        var startup = member.getStartupProbe();
+        assertThat(startup.getPeriodSeconds() * startup.getFailureThreshold()).isEqualTo(1800);
         assertThat(member.getReadinessProbe().getHttpGet().getHttpHeaders())
                 .containsExactly(new HTTPHeader("X-Tocsin-Probe", "started"));
         assertThat(member.getStartupProbe().getHttpGet().getHttpHeaders()).isEmpty();
