@@ -115,10 +115,12 @@ class StorageOutageTest {
     }
 
     @Test
-    void slowFailuresDoNotThinOutTheCatchUp() {
+    void slownessBeforeAndDuringAnOutageDoesNotThinOutTheCatchUp() {
+        world.delays.add(Duration.ofSeconds(10));
+        pass(30);
         world.pace = Duration.ofSeconds(18);
         world.slow = true;
-        outage(600);
+        outage(570);
         world.slow = false;
         world.result("load", NODE, 1);
         pass(120);

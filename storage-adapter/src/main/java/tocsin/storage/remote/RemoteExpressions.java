@@ -72,8 +72,8 @@ public final class RemoteExpressions implements Expressions {
     /// The servers that reject [#NO_CACHE].
     private final Set<URI> strictServers;
 
-/// The URLs of the few endpoints of each server.
-private final Map<Map.Entry<URI, String>, URI> urls;
+    /// The URLs of the few endpoints of each server.
+    private final Map<Map.Entry<URI, String>, URI> urls;
 
     /// Whether the servers keep teams apart by a header, and not by a label.
     private final boolean multiTenant;
@@ -124,7 +124,7 @@ private final Map<Map.Entry<URI, String>, URI> urls;
         this.transport = transport;
         this.syntax = syntax;
         this.strictServers = ConcurrentHashMap.newKeySet();
-this.urls = new ConcurrentHashMap<>();
+        this.urls = new ConcurrentHashMap<>();
         this.multiTenant = false;
         this.selected = Optional.empty();
         this.dialect = Dialect.PLAIN;
@@ -142,7 +142,7 @@ this.urls = new ConcurrentHashMap<>();
         this.transport = transport;
         this.syntax = other.syntax;
         this.strictServers = other.strictServers;
-this.urls = other.urls;
+        this.urls = other.urls;
         this.multiTenant = multiTenant;
         this.selected = selected;
     }
@@ -464,7 +464,9 @@ this.urls = other.urls;
         var headers = new HashMap<>(dialect.keys().headers());
         headers.putAll(HEADERS);
         return transport.post(
-                urls.computeIfAbsent(Map.entry(server, endpoint), _ -> StorageUrls.resolve(server, endpoint, null)),
+                urls.computeIfAbsent(
+                        Map.entry(server, endpoint),
+                        _ -> StorageUrls.resolve(server, endpoint, null)),
                 headers,
                 (form + dialect.parameters()).getBytes(StandardCharsets.UTF_8),
                 timeout);

@@ -127,15 +127,8 @@ public final class GroupEvaluator {
                         group.readsPushedSamples());
     }
 
-    /// Forgets how long the last evaluation waited for its storage, which would thin out the
-    /// catch-up.
-    public void discardDuration() {
-        context.progress().of(group.key()).ifPresent(last -> lastDuration = last.took());
-    }
-
     /// Publishes the errors of an evaluation that will be repeated.
     public void publishHealth(long epoch) {
-        discardDuration();
         context.progress()
                 .of(group.key())
                 .ifPresent(last -> checkpoint(last.slot(), epoch, last.ticks()));

@@ -162,7 +162,7 @@ final class CatchUpPlanner {
         Duration took =
                 context.progress()
                         .of(group.spec().key())
-                        .map(RuleGroupMark::took)
+                        .map(this::expectedDuration)
                         .filter(Duration::isPositive)
                         .orElse(Duration.ofNanos(1));
         long most = Math.max(2, context.timing().catchUpBudget().dividedBy(took));
@@ -175,6 +175,17 @@ final class CatchUpPlanner {
                 letGo(missed.get(i));
             }
         }
+    }
+
+    /// A remote storage is often slow just before it fails, so the last evaluation alone would thin
+    /// out the catch-up.
+    private Duration expectedDuration(RuleGroupMark mark) {
+        return mark.ticks().stream()
+                .filter(tick -> tick.kind() == Kind.IN_TIME || tick.kind() == Kind.CAUGHT_UP)
+                .map(RuleGroupMark.Tick::took)
+                .min(Duration::compareTo)
+                .filter(_ -> !group.readsPushedSamples())
+                .orElse(mark.took());
     }
 
     /// The pause that lets the storage show the results of one missed evaluation to the next.

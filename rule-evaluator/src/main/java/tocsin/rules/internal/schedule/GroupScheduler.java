@@ -516,7 +516,6 @@ final class GroupScheduler
         if (run.isComplete() && ownership.term() == term) {
             outage.answered(run.started());
             if (outlastedOutage(run, retried)) {
-                evaluator.discardDuration();
                 postponeFrom(tick.slot().plusMillis(1));
                 outage.awaitSenders();
             }
