@@ -82,8 +82,7 @@ public final class PipelineAckService implements AckService {
     /// Acknowledges the alerts of the call or message that a reply names.
     public Replies.Result reply(Set<Place> places, String replyKey, String comment)
             throws InterruptedException {
-        return order(
-                pipeline -> pipeline.unwrap(Replies.class).acknowledge(places, replyKey, comment));
+        return order(_ -> part.replies().acknowledge(places, replyKey, comment));
     }
 
     private <T> T order(Function<AlertPipeline, CompletionStage<T>> order)

@@ -20,7 +20,6 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.oncall.internal.DeadEnd;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -115,12 +114,12 @@ public final class PipelineOutboxService implements OutboxService {
 
     @Override
     public List<DeadEnd> deadEnds() {
-        return part.pipeline().unwrap(OnCallHost.class).deadEnds();
+        return part.onCallHost().deadEnds();
     }
 
     @Override
     public Map<String, Set<Alert>> failedPages() throws InterruptedException {
-        return ask(pipeline -> pipeline.unwrap(OnCallHost.class).failedPages());
+        return ask(_ -> part.onCallHost().failedPages());
     }
 
     @Override

@@ -8,7 +8,6 @@ import tocsin.files.internal.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Rosters;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.ShadowedRules;
@@ -139,7 +138,7 @@ public final class Assembly {
                 new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
         Member member = Member.open(settings, environment, config);
 
-        Rosters rosters = member.pipeline().pipeline().unwrap(OnCallHost.class).rosters();
+        Rosters rosters = member.pipeline().onCallHost().rosters();
         reader.use(rosters);
         security.admit(new OnCallTokens(member.onCall().heartbeats(), rosters));
         alertmanagers.recordIn(member.pipeline().rejectedAlerts());

@@ -8,7 +8,6 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
@@ -192,7 +191,7 @@ record HttpRoutes(
                         storages::forReplay,
                         recorded(),
                         alerts -> RuleAlertSink.labelled(member.config().own(), alerts),
-                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters(),
+                        member.pipeline().onCallHost().rosters(),
                         externalUrl);
         pages.addAll(
                 UserInterface.pages(
@@ -201,10 +200,7 @@ record HttpRoutes(
                         ruleEditor(making),
                         Optional.of(
                                 new OnCallPage.Ports(
-                                        member.pipeline()
-                                                .pipeline()
-                                                .unwrap(OnCallHost.class)
-                                                .rosters(),
+                                        member.pipeline().onCallHost().rosters(),
                                         member.onCall().calendars(),
                                         member.onCall().heartbeats(),
                                         member.pipeline().loop()))));
@@ -325,8 +321,7 @@ record HttpRoutes(
         pages.add(new PolicyResource(silences()));
         pages.add(
                 new SchedulesResource(
-                        member.pipeline().pipeline().unwrap(OnCallHost.class).rosters(),
-                        member.pipeline().loop()));
+                        member.pipeline().onCallHost().rosters(), member.pipeline().loop()));
         var heartbeats =
                 new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
         pages.add(heartbeats);

@@ -5,7 +5,6 @@ import tocsin.oncall.internal.Calendars;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.Rosters;
@@ -36,12 +35,8 @@ public record OnCallPart(
         OnCallPart part =
                 loop.ask(
                                 () -> {
-                                    Notices notices =
-                                            pipeline.pipeline()
-                                                    .unwrap(OnCallHost.class)
-                                                    .notices(externalUrl);
-                                    Rosters rosters =
-                                            pipeline.pipeline().unwrap(OnCallHost.class).rosters();
+                                    Notices notices = pipeline.onCallHost().notices(externalUrl);
+                                    Rosters rosters = pipeline.onCallHost().rosters();
                                     var metrics =
                                             new OnCallMetrics(
                                                     environment.registry(),
@@ -76,7 +71,7 @@ public record OnCallPart(
                                                     notices),
                                             new PagingFailures(
                                                     loop,
-                                                    pipeline.pipeline().unwrap(OnCallHost.class),
+                                                    pipeline.onCallHost(),
                                                     notices,
                                                     environment.registry()));
                                 })

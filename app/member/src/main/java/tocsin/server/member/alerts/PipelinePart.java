@@ -15,6 +15,7 @@ import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.quota.Limit;
+import tocsin.receipt.internal.Replies;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
@@ -137,7 +138,7 @@ public final class PipelinePart {
                 shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
         loop.ask(
                         () -> {
-                            pipeline.unwrap(OnCallHost.class).use(onCall);
+                            onCallHost().use(onCall);
                             pipeline.use(effective);
                             return read;
                         })
@@ -150,9 +151,19 @@ public final class PipelinePart {
         return config;
     }
 
+    /// The pipeline's schedules, steps and notices.
+    public OnCallHost onCallHost() {
+        return pipeline.unwrap(OnCallHost.class);
+    }
+
+    /// Takes replies to calls and messages, on the loop.
+    public Replies replies() {
+        return pipeline.unwrap(Replies.class);
+    }
+
     /// Whom the receivers reach.
     public Reach reach() {
-        return pipeline.unwrap(OnCallHost.class).reach();
+        return onCallHost().reach();
     }
 
     /// The pipeline's loop.
