@@ -1,4 +1,4 @@
-/// Corrections of mistyped words.
+/// Corrections of mistyped words. This package is not API.
 @NullMarked
 package tocsin.spelling.internal;
 
