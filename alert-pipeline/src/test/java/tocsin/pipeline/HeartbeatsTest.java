@@ -1,7 +1,6 @@
 package tocsin.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
-// 30 s.
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
@@ -29,6 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The heartbeat `job` has a timeout of ten minutes. Groups are flushed after 10 s, and then every
+/// 30 s.
 final class HeartbeatsTest {
     private final World world = new World();
     private final Map<String, Running> members = new TreeMap<>();

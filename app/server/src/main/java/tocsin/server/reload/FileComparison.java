@@ -35,11 +35,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Pattern;
-// files hold secrets.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One comparison of the disk with the files as they were read. It quotes only rules, because other
+/// files hold secrets.
 final class FileComparison {
     private static final Path HERE = Path.of("");
     private static final int MAX_NEIGHBOURS = 500;

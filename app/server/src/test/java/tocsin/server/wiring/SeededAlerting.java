@@ -4,7 +4,6 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 
 import java.time.Duration;
-// broken. Instances with different IDs can share a server.
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A random rule with the routing and muting that its author wants, in which one thing can be
+/// broken. Instances with different IDs can share a server.
 final class SeededAlerting {
     /// What the author wants, and the code that explain gives if it happens.
     enum Goal {

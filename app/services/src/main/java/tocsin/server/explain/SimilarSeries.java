@@ -8,7 +8,6 @@ import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.explain.path.SimilarNames;
 import tocsin.server.explain.path.Words;
-// name.
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Finds the series that a selector nearly matches: those of another source, or with a similar
+/// name.
 record SimilarSeries(RuleSource source, RuleGroupSpec group, Instant at) {
     /// A shorter part of a name would select too many series.
     private static final int MIN_PART = 3;

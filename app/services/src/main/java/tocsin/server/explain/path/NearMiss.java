@@ -3,13 +3,13 @@ package tocsin.server.explain.path;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Comparator;
-// of them are worth showing.
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Something that would have applied to an alert, but for a few conditions.
 ///
 /// Each stage lists its candidates with the conditions that failed. Only [#closest] decides which
+/// of them are worth showing.
 ///
 /// @param subject starts the sentence
 /// @param held the number of its conditions that held

@@ -12,8 +12,6 @@ import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 
 import java.util.Comparator;
-// and so takes no time from the pipeline's loop.
-// members share
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,9 +20,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Traces alerts through the stages after their rule, for one request. It reads immutable copies,
+/// and so takes no time from the pipeline's loop.
 ///
 /// @param history what the reader may see of it
 /// @param episodes the latest of each recent alert that the reader may see, in an order that all
+///   members share
 public record PathTracer(RunningConfig config, EventStore history, List<Episode> episodes) {
     private static final int MAX_COMPARED = 1_000;
     private static final int MAX_CHANGES = 2;

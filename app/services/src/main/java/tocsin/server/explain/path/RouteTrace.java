@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-// only asks of the other routes what kept the alert from them.
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says which routes an alert takes, and which it nearly took. [Route#match] decides; this class
+/// only asks of the other routes what kept the alert from them.
 final class RouteTrace {
     private final RunningConfig config;
     private final TracedAlert alert;

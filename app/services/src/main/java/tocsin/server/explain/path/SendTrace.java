@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-// the alert's notification before it.
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +29,7 @@ import java.util.stream.Stream;
 /// Says why an alert's last notification to each receiver was sent.
 ///
 /// The planner's reason is in the history. The rest is what the history shows to have changed since
+/// the alert's notification before it.
 record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, List<Event> edits) {
     private static final int MAX_RECEIVERS = 5;
 
@@ -491,7 +491,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                                                         ? "it ended when the alert"
                                                                                 + " did, and the"
                                                                                 + " alert has fired"
-                                                                                + " anew"
+                                                                                + " again"
                                                                         : "it stops only steps, and"
                                                                                 + " repeats of a"
                                                                                 + " group whose"
