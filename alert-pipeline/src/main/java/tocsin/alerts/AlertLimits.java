@@ -43,6 +43,9 @@ public final class AlertLimits {
     /// A name with less than this fraction of the limit is not part of a flood.
     private static final int RARE_NAME_DIVISOR = 1_000;
 
+    /// Such names together always get this fraction of the limit.
+    private static final int RARE_SHARE_DIVISOR = 20;
+
     /// A rule whose alerts hold more than this fraction of the limit is shed before posted alerts.
     private static final int LARGE_RULE_DIVISOR = 100;
 
@@ -69,6 +72,7 @@ public final class AlertLimits {
     private final Counter nameLimited;
     private final Map<String, Set<Fingerprint>> names = new HashMap<>();
     private final Set<String> counted = new HashSet<>();
+    private final Set<String> frequentNames = new HashSet<>();
     private final Set<String> fullNames = new HashSet<>();
 
     /// The names that were found full at [#sweptAt], and whose alerts have not changed since.
@@ -178,13 +182,32 @@ public final class AlertLimits {
     }
 
     private boolean fits(Alert alert, int bytes, Admission admission) {
+        Admission priority = priority(alert.name(), bytes, admission);
         boolean fits =
-                bounds.memory().fits(alert.name(), bytes, priority(alert.name(), bytes, admission));
+                bounds.memory().fits(alert.name(), bytes, priority)
+                        || (priority != admission && fitsBesideFloods(bytes));
         if (!fits) {
             limited.inc();
             bounds.memory().reject(alert.name());
         }
         return fits;
+    }
+
+    /// Stored state is loaded whole, so after a restart other uses can hold more than the budget.
+    private boolean fitsBesideFloods(int bytes) {
+        MemoryPool pool = bounds.memory();
+        long floods = frequentNames.stream().mapToLong(pool::usedBy).sum();
+        return pool.used() - floods + bytes <= pool.limit() / RARE_SHARE_DIVISOR;
+    }
+
+    private void charge(String name, long bytes) {
+        MemoryPool pool = bounds.memory();
+        pool.add(name, bytes);
+        if (pool.usedBy(name) > pool.limit() / RARE_NAME_DIVISOR) {
+            frequentNames.add(name);
+        } else {
+            frequentNames.remove(name);
+        }
     }
 
     private Admission priority(String name, int bytes, Admission usual) {
@@ -208,7 +231,7 @@ public final class AlertLimits {
     void reserve(Tracked entry) {
         swept.remove(entry.alert().name());
         int bytes = size(entry.alert());
-        bounds.memory().add(entry.alert().name(), (long) bytes - entry.reservedBytes);
+        charge(entry.alert().name(), (long) bytes - entry.reservedBytes);
         entry.reservedBytes = bytes;
     }
 
@@ -277,7 +300,7 @@ public final class AlertLimits {
 
     void removed(Tracked entry) {
         Alert alert = entry.alert();
-        bounds.memory().add(alert.name(), -entry.reservedBytes);
+        charge(alert.name(), -entry.reservedBytes);
         Set<Fingerprint> bucket = names.get(alert.name());
         if (bucket != null && bucket.remove(alert.fingerprint()) && bucket.isEmpty()) {
             names.remove(alert.name());

@@ -57,6 +57,16 @@ final class RuleFloodTest {
         assertThat(rejected(store.putFromRules(alerts("Small", 20)))).isZero();
     }
 
+    @Test
+    void aBoundedNumberOfRareNamesIsAcceptedWhileOtherUsesExceedTheBudget() {
+        budget.pool(MemoryUse.RULE_STATE).add("stored", budget.total() / 2);
+
+        assertThat(rejected(store.put(alerts("Rare", 1)))).isZero();
+        List<Alert> distinct =
+                IntStream.range(0, 1_000).mapToObj(i -> alerts("Name" + i, 1).getFirst()).toList();
+        assertThat(rejected(store.put(distinct))).isBetween(800, 900);
+    }
+
     private int rejected(CompletableFuture<Integer> put) {
         loop.advance(Duration.ofSeconds(1));
         return put.resultNow();
