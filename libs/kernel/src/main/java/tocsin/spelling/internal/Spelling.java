@@ -24,7 +24,8 @@ public final class Spelling {
                                 .thenComparing(Comparator.naturalOrder()));
     }
 
-    private static int distance(String a, String b) {
+    /// The number of letters to add, remove, replace or swap with a neighbour.
+    public static int distance(String a, String b) {
         int[][] edits = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
             for (int j = 0; j <= b.length(); j++) {

@@ -40,29 +40,19 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                                                         .formatted(
                                                                 name(rule),
                                                                 Words.alert(source),
-                                                                rule.equal().isEmpty()
-                                                                        ? "it has no equal, so any"
-                                                                                + " source inhibits"
-                                                                                + " every target"
-                                                                        : rule.equal().stream()
-                                                                                .map(label ->
-                                                                                        Words.label(
-                                                                                                        target,
-                                                                                                        label)
-                                                                                                + (target
-                                                                                                                .has(
-                                                                                                                        label)
-                                                                                                        ? ""
-                                                                                                        : ", which"
-                                                                                                              + " counts"
-                                                                                                              + " as equal"))
-                                                                                .collect(
-                                                                                        joining(
-                                                                                                " and ",
-                                                                                                "both have"
-                                                                                                    + " ",
-                                                                                                ""))))))
+                                                                whatIsEqual(rule, target)))))
                 .limit(1);
+    }
+
+    private static String whatIsEqual(InhibitRule rule, Labels target) {
+        if (rule.equal().isEmpty()) {
+            return "it has no equal, so any source inhibits every target";
+        }
+        return rule.equal().stream()
+                .map(label ->
+                        Words.label(target, label)
+                                + (target.has(label) ? "" : ", which counts as equal"))
+                .collect(joining(" and ", "both have ", ""));
     }
 
     /// Asks the pipeline's own inhibitor about one rule and one firing source.
@@ -109,25 +99,14 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return pairs.stream()
                 .filter(NearMiss::isNear)
                 .min(NearMiss.ORDER)
-                .or(() ->
-                        Optional.of(
-                                        new NearMiss(
-                                                name(rule),
-                                                List.of(
-                                                        new Unmet(
-                                                                "no source"
-                                                                        + (rule.equal().isEmpty()
-                                                                                ? ""
-                                                                                : " with the same "
-                                                                                        + String
-                                                                                                .join(
-                                                                                                        ", ",
-                                                                                                        rule
-                                                                                                                .equal()))
-                                                                        + " was firing",
-                                                                false)),
-                                                0))
-                                .filter(_ -> own.isEmpty()));
+                .or(() -> own.isEmpty() ? Optional.of(withoutSource(rule)) : Optional.empty());
+    }
+
+    private static NearMiss withoutSource(InhibitRule rule) {
+        String same =
+                rule.equal().isEmpty() ? "" : " with the same " + String.join(", ", rule.equal());
+        return new NearMiss(
+                name(rule), List.of(new Unmet("no source" + same + " was firing", false)), 0);
     }
 
     private Stream<Episode> nearestSources(InhibitRule rule) {

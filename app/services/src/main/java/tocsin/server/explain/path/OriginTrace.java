@@ -55,25 +55,20 @@ record OriginTrace(TracedAlert alert, List<Episode> others) {
                                 + " endsAt or resolve_timeout");
     }
 
+    private static boolean endedAround(Episode other, Instant time) {
+        return other.end()
+                .map(end -> Duration.between(time, end))
+                .filter(gap -> gap.abs().compareTo(REPLACED_WITHIN) < 0)
+                .filter(gap -> gap.compareTo(Duration.between(other.start(), time)) < 0)
+                .isPresent();
+    }
+
     private Optional<String> replaced() {
         Labels own = alert.labels();
         Instant start = alert.start();
         return others.stream()
                 .filter(each ->
-                        each.end()
-                                        .filter(end ->
-                                                Duration.between(start, end)
-                                                                        .abs()
-                                                                        .compareTo(REPLACED_WITHIN)
-                                                                < 0
-                                                        && Duration.between(start, end)
-                                                                        .compareTo(
-                                                                                Duration.between(
-                                                                                        each
-                                                                                                .start(),
-                                                                                        start))
-                                                                < 0)
-                                        .isPresent()
+                        endedAround(each, start)
                                 && each.labels()
                                         .get(Labels.ALERT_NAME)
                                         .equals(own.get(Labels.ALERT_NAME)))

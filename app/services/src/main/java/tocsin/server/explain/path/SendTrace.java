@@ -399,20 +399,18 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                         routes.stream()
                                                         .noneMatch(path ->
                                                                 alert.isOn(path.route(), former))
-                                                && send.last(each ->
-                                                                alert.isPage(each)
-                                                                        && each.group()
-                                                                                .equals(
-                                                                                        former
-                                                                                                .group())
-                                                                        && each.at()
-                                                                                .isBefore(
-                                                                                        joined
-                                                                                                .at()))
-                                                        .isPresent()))
+                                                && wasPaged(send, former.group(), joined.at())))
                 .map(joined ->
                         "a change of the routing put the alert in a new group at "
                                 + time(joined.at()));
+    }
+
+    private boolean wasPaged(Send send, String group, Instant before) {
+        return send.last(each ->
+                        alert.isPage(each)
+                                && each.group().equals(group)
+                                && each.at().isBefore(before))
+                .isPresent();
     }
 
     private Optional<String> fallback(Send send) {
@@ -480,25 +478,19 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 .filter(ack ->
                                         ack.data() instanceof EventData.Acknowledged(Instant until)
                                                 && until.isAfter(sent.at()))
-                                .map(ack ->
-                                        new NearMiss(
-                                                "The acknowledgement ("
-                                                        + Words.cut(ack.detail())
-                                                        + ")",
-                                                List.of(
-                                                        new Unmet(
-                                                                ack.at().isBefore(alert.start())
-                                                                        ? "it ended when the alert"
-                                                                                + " did, and the"
-                                                                                + " alert has fired"
-                                                                                + " again"
-                                                                        : "it stops only steps, and"
-                                                                                + " repeats of a"
-                                                                                + " group whose"
-                                                                                + " alerts are all"
-                                                                                + " acknowledged",
-                                                                true)),
-                                                1))
+                                .map(this::ineffective)
                                 .stream());
+    }
+
+    private NearMiss ineffective(Event ack) {
+        String reason =
+                ack.at().isBefore(alert.start())
+                        ? "it ended when the alert did, and the alert has fired again"
+                        : "it stops only steps, and repeats of a group whose alerts are all"
+                                + " acknowledged";
+        return new NearMiss(
+                "The acknowledgement (" + Words.cut(ack.detail()) + ")",
+                List.of(new Unmet(reason, true)),
+                1);
     }
 }

@@ -1,12 +1,12 @@
 package tocsin.server.explain.path;
 
-import java.util.Arrays;
+import tocsin.spelling.internal.Spelling;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// Suggests names for a mistyped one.
 public final class SimilarNames {
@@ -25,7 +25,7 @@ public final class SimilarNames {
         String wanted = lower(typed);
         return known.stream()
                 .filter(name -> !name.isEmpty() && name.length() <= MAX_LENGTH)
-                .map(name -> Map.entry(name, distance(wanted, lower(name))))
+                .map(name -> Map.entry(name, Spelling.distance(wanted, lower(name))))
                 .filter(each ->
                         each.getValue() <= Math.max(2, wanted.length() / 3)
                                 || lower(each.getKey()).contains(wanted))
@@ -55,16 +55,9 @@ public final class SimilarNames {
                 || (longer.endsWith(shorter)
                         && !Character.isLetterOrDigit(
                                 longer.charAt(longer.length() - shorter.length() - 1)))
-                || (shorter.length() > 3 && digits(a).equals(digits(b)) && isSlip(a, b));
-    }
-
-    /// One letter is wrong, missing or extra, or two are swapped.
-    private static boolean isSlip(String a, String b) {
-        int distance = distance(a, b);
-        return distance == 1
-                || (distance == 2
-                        && Arrays.equals(
-                                a.chars().sorted().toArray(), b.chars().sorted().toArray()));
+                || (shorter.length() > 3
+                        && digits(a).equals(digits(b))
+                        && Spelling.distance(a, b) == 1);
     }
 
     private static List<Integer> digits(String text) {
@@ -73,19 +66,5 @@ public final class SimilarNames {
 
     private static String lower(String name) {
         return name.toLowerCase(Locale.ROOT);
-    }
-
-    /// The Levenshtein distance.
-    private static int distance(String a, String b) {
-        int[] row = IntStream.rangeClosed(0, b.length()).toArray();
-        for (int i = 0; i < a.length(); i++) {
-            int diagonal = row[0]++;
-            for (int j = 0; j < b.length(); j++) {
-                int replaced = diagonal + (a.charAt(i) == b.charAt(j) ? 0 : 1);
-                diagonal = row[j + 1];
-                row[j + 1] = Math.min(replaced, Math.min(row[j], row[j + 1]) + 1);
-            }
-        }
-        return row[b.length()];
     }
 }

@@ -31,49 +31,31 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                 .flatMap(path ->
                         Stream.concat(
                                 path.route().activeTimeIntervals().stream()
-                                        .map(name ->
-                                                "The %s is active only during %s, %s"
-                                                        .formatted(
-                                                                path.name(),
-                                                                describe(name),
-                                                                contains(name, at)
-                                                                        ? "and the time was "
-                                                                                + local(name, at)
-                                                                        : "but "
-                                                                                + whyOutside(
-                                                                                        name, at)
-                                                                                + window(name, at)
-                                                                                        .map(next ->
-                                                                                                "; that"
-                                                                                                    + " starts"
-                                                                                                    + " at "
-                                                                                                        + time(
-                                                                                                                next
-                                                                                                                        .start()))
-                                                                                        .orElse(
-                                                                                                ""))),
+                                        .map(name -> active(path, name, at)),
                                 path.route().muteTimeIntervals().stream()
                                         .filter(name -> contains(name, at))
-                                        .map(name ->
-                                                "The %s is muted during %s, and the time was %s%s"
-                                                        .formatted(
-                                                                path.name(),
-                                                                describe(name),
-                                                                local(name, at),
-                                                                window(name, at)
-                                                                        .filter(each ->
-                                                                                each.end()
-                                                                                        .isBefore(
-                                                                                                at
-                                                                                                        .plus(
-                                                                                                                HORIZON)))
-                                                                        .map(each ->
-                                                                                "; that ends at "
-                                                                                        + time(
-                                                                                                each
-                                                                                                        .end()))
-                                                                        .orElse("")))))
+                                        .map(name -> muted(path, name, at))))
                 .map(Stage.MUTING::decided);
+    }
+
+    private String active(RoutePath path, String name, Instant at) {
+        String rule = "The %s is active only during %s, ".formatted(path.name(), describe(name));
+        if (contains(name, at)) {
+            return rule + "and the time was " + local(name, at);
+        }
+        String start =
+                window(name, at).map(next -> "; that starts at " + time(next.start())).orElse("");
+        return rule + "but " + whyOutside(name, at) + start;
+    }
+
+    private String muted(RoutePath path, String name, Instant at) {
+        String end =
+                window(name, at)
+                        .filter(each -> each.end().isBefore(at.plus(HORIZON)))
+                        .map(each -> "; that ends at " + time(each.end()))
+                        .orElse("");
+        return "The %s is muted during %s, and the time was %s%s"
+                .formatted(path.name(), describe(name), local(name, at), end);
     }
 
     Stream<NearMiss> nearMisses() {
