@@ -12,6 +12,7 @@ import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleHealth;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.EvaluationHistory;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.time.RuleTiming;
@@ -22,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -163,6 +165,17 @@ final class StorageOutage {
                     context.metrics().ruleEvaluated(group.key());
                     context.metrics().ruleFailed(group.key());
                     show(rule, slot, error);
+                    rule.state()
+                            .history()
+                            .add(
+                                    new EvaluationHistory.Evaluation(
+                                            slot,
+                                            loop.now(),
+                                            Duration.ZERO,
+                                            OptionalLong.empty(),
+                                            0,
+                                            error,
+                                            ""));
                 }
                 case State.Waiting(Instant until) ->
                         show(
