@@ -129,7 +129,7 @@ class ConfigCommandsTest {
         write("n.yml", "group: [{name: g}]");
         assertThat(run("safe", "rules", "sync", at).err()).contains("n.yml:1", "group");
         write("n.yml", "groups: [{name: g}]\n---\ngroups: [{name: h, rules: [{typo: 1}]}]");
-        assertThat(run("safe", "rules", "sync", at).err()).contains("more than one document");
+        assertThat(run("safe", "rules", "sync", at).err()).contains("n.yml:3", "typo");
         write("n.yml", "namespace: good\ngroups: [{name: a}]");
         assertThat(run("safe", "rules", "sync", at).err()).contains("good/a is defined twice");
         write("n.yml", "groups:\n- {name: g, rules: [{record: r, expr: 'sum('}]}");
