@@ -40,7 +40,7 @@ class MonitoringIT {
     private static String url;
     private static String manual;
 
-    /// Uses the manual's heartbeat route, a default receiver that fails, and one team.
+    /// Uses the manual's heartbeat route, a default receiver that fails, a team and a storage.
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         String address = "127.0.0.1:" + FreePort.find();
@@ -59,7 +59,9 @@ class MonitoringIT {
                 self_scrape: {interval: 1s}
                 evaluation: {interval: 1s}
                 scopes: {label: namespace, teams: {shop: {limits: {max_alerts: 10}}}}
-                """;
+                storages: [{name: remote, query: {urls: ['%1$s']}, write: {url: '%1$s/api/v1/write'}}]
+                """
+                        .formatted(url);
         String rules =
                 """
                 groups:
