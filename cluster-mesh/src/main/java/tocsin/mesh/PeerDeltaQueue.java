@@ -21,6 +21,13 @@ final class PeerDeltaQueue<K> {
     /// The longest wait for a peer's state.
     static final Duration SYNC_TIMEOUT = ClusterTiming.DEFAULT.syncTimeout();
 
+    /// A peer that returns within this time, as after a long garbage collection, is not waited for.
+    /// With the time to detect its loss, it was away for less than the pause threshold. Higher acts
+    /// on older state; lower lets one slow member delay the notifications of all, because copies
+    /// that keep changing are never seen to be equal.
+    private static final Duration BRIEF_ABSENCE =
+            ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
+
     /// The pause in repairs after a peer could not store a delta. A peer that is out of memory or
     /// disk space would otherwise be sent the whole difference over and over.
     static final Duration REPAIR_PAUSE = Duration.ofSeconds(2);
@@ -43,6 +50,7 @@ final class PeerDeltaQueue<K> {
     private long compareAtTick;
     private int comparePause = 1;
     private long metAtNanos;
+    private long lostAtNanos;
     private boolean stateReceived;
     private boolean isRepairing;
     private OptionalLong rejectedAtNanos = OptionalLong.empty();
@@ -114,6 +122,13 @@ final class PeerDeltaQueue<K> {
     void met(long nowNanos) {
         metAtNanos = nowNanos;
         stateReceived = false;
+    }
+
+    /// A lost peer is live again.
+    void returned(long nowNanos) {
+        if (nowNanos - lostAtNanos >= BRIEF_ABSENCE.toNanos()) {
+            met(nowNanos);
+        }
     }
 
     /// This member has all entries of the peer.
@@ -218,7 +233,8 @@ final class PeerDeltaQueue<K> {
     }
 
     /// Stops writers from waiting for a lost peer, and keeps its queue.
-    void pause() {
+    void pause(long nowNanos) {
+        lostAtNanos = nowNanos;
         inFlight.values().forEach(all -> all.forEach(Confirmation.Asked::lost));
         dirty.values().forEach(all -> all.forEach(Confirmation.Asked::lost));
         inFlight.keySet().forEach(key -> dirty.put(key, new ArrayList<>(1)));

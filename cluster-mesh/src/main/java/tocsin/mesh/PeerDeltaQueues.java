@@ -198,7 +198,7 @@ final class PeerDeltaQueues<K> {
         for (String peer : List.copyOf(live.keySet())) {
             PeerDeltaQueue<K> queue = now.contains(peer) ? null : live.remove(peer);
             if (queue != null) {
-                queue.pause();
+                queue.pause(loop.monotonicNanos());
                 keep(peer, queue);
             }
         }
@@ -208,11 +208,7 @@ final class PeerDeltaQueues<K> {
         var met = new ArrayList<String>();
         for (String peer : new TreeSet<>(now)) {
             if (!live.containsKey(peer)) {
-                PeerDeltaQueue<K> before = gone.remove(peer);
-                long number = loop.now().toEpochMilli() * NUMBERS_A_MILLISECOND;
-                PeerDeltaQueue<K> queue = before == null ? new PeerDeltaQueue<>(number) : before;
-                queue.met(loop.monotonicNanos());
-                live.put(peer, queue);
+                live.put(peer, queueOfJoined(peer));
                 busy.add(peer);
                 unannounced.remove(peer);
                 met.add(peer);
@@ -221,9 +217,21 @@ final class PeerDeltaQueues<K> {
         return relay.isSmall() ? met : List.of();
     }
 
+    private PeerDeltaQueue<K> queueOfJoined(String peer) {
+        PeerDeltaQueue<K> queue = gone.remove(peer);
+        if (queue == null) {
+            queue = new PeerDeltaQueue<>(loop.now().toEpochMilli() * NUMBERS_A_MILLISECOND);
+            queue.met(loop.monotonicNanos());
+        } else {
+            queue.returned(loop.monotonicNanos());
+        }
+        return queue;
+    }
+
     /// After a process pause, any peer may have newer state. Returns the peers to compare with.
     List<String> resyncAll() {
         live.values().forEach(queue -> queue.met(loop.monotonicNanos()));
+        gone.values().forEach(queue -> queue.met(loop.monotonicNanos()));
         return relay.isSmall() ? List.copyOf(live.keySet()) : List.of();
     }
 

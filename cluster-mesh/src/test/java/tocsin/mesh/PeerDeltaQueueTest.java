@@ -117,7 +117,7 @@ final class PeerDeltaQueueTest {
         confirmation.durable();
         queue.next(0, PeerDeltaQueueTest::bytes);
         queue.add("b", 0);
-        queue.pause();
+        queue.pause(0);
         assertThat(confirmation.stage()).isCompleted();
         assertThat(texts(queue.next(0, PeerDeltaQueueTest::bytes)))
                 .containsExactlyInAnyOrder("a", "b");

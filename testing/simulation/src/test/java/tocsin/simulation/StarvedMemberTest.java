@@ -63,6 +63,35 @@ final class StarvedMemberTest {
         }
     }
 
+    /// During a storm the members' copies are never equal, so each wait for a peer's state lasts
+    /// its whole timeout.
+    @Test
+    void aPeerThatKeepsDroppingOutDuringAStormDelaysNoPage() {
+        try (var cluster = new PipelineCluster(0, 3)) {
+            cluster.advance(Duration.ofSeconds(10));
+            var episodes = new ArrayList<Episode>();
+            for (int i = 0; i < 2_000; i++) {
+                if (i % 300 == 0) {
+                    cluster.network.unresponsive("b", SimNetwork.NOTICE_AFTER.plusMillis(100));
+                }
+                if (i % 100 == 50) {
+                    episodes.add(cluster.begin("Down" + i, "i"));
+                }
+                cluster.begin("Storm", "i" + i);
+                cluster.advance(Duration.ofMillis(10));
+            }
+            episodes.forEach(episode ->
+                    cluster.time.after(Duration.ofSeconds(10), () -> cluster.end(episode)));
+            cluster.advance(Duration.ofSeconds(30));
+
+            assertOnTime(
+                    new Pages(cluster.receiver.pages()),
+                    episodes,
+                    PipelineCluster.GROUP_WAIT.plusSeconds(1),
+                    0);
+        }
+    }
+
     private static void assertDelayedByAtMost(
             Duration pause, List<String> paused, Duration afterAlert) {
         try (var cluster = new PipelineCluster(0, 3)) {
