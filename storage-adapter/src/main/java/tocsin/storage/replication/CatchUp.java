@@ -78,6 +78,12 @@ final class CatchUp {
         return local.progress().cursor(stream.peer()).storeId() == stream.cursor().storeId();
     }
 
+    /// Makes the next copies fetch the rejected series too. An interrupted one has passed them.
+    void includeRejected() {
+        interrupted = null;
+        local.progress().includeRejected();
+    }
+
     void copy(PeerStream stream) throws IOException, InterruptedException {
         Copy copy = interrupted;
         interrupted = null;
@@ -95,9 +101,7 @@ final class CatchUp {
         } finally {
             pendingSeries = 0;
         }
-        if (!local.rejected().exist()) {
-            copy.plan.cursors().forEach(local.progress()::advance);
-        }
+        local.progress().advance(copy.plan.cursors(), !local.rejected().exist());
         stream.close(copy.gap);
         LOG.atLevel(level(copy))
                 .addKeyValue("peer", stream.peer())

@@ -23,6 +23,11 @@ final class CopyProgress {
     private final StateFile file;
     private final LocalStore store;
     private final Map<String, Cursor> cursors = new ConcurrentHashMap<>();
+
+    /// Like [#cursors], but only for the series that fit into this member. Neither saved nor
+    /// shared.
+    private final Map<String, Cursor> admitted = new ConcurrentHashMap<>();
+
     private final Set<String> neededSources = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean needsSnapshot = new AtomicBoolean();
     private final boolean hadPeers;
@@ -38,6 +43,7 @@ final class CopyProgress {
         neededSources.addAll(Lists.read(in, ByteIn::text));
         if (store.replica().startedFromSnapshot()) {
             cursors.putAll(Cursor.readAll(in));
+            admitted.putAll(cursors);
         } else {
             // The cursors may count copied chunks that were lost with the snapshot.
             Files.delete(file.path());
@@ -49,16 +55,32 @@ final class CopyProgress {
         return hadPeers;
     }
 
-    /// This member has everything that the peer had received by the returned point.
+    /// This member has everything that the peer had received by the returned point, except rejected
+    /// series.
     Cursor cursor(String peer) {
-        return cursors.getOrDefault(peer, Cursor.NONE);
+        return admitted.getOrDefault(peer, Cursor.NONE);
     }
 
+    /// Up to these points, it has every series.
     Map<String, Cursor> cursors() {
         return new HashMap<>(cursors);
     }
 
-    void advance(String peer, Cursor cursor) {
+    /// @param hasAllSeries false while series are rejected
+    void advance(Map<String, Cursor> reached, boolean hasAllSeries) {
+        reached.forEach((peer, cursor) -> advance(admitted, peer, cursor));
+        if (hasAllSeries) {
+            reached.forEach((peer, cursor) -> advance(cursors, peer, cursor));
+        }
+    }
+
+    /// Makes the next copies start from before the first rejection.
+    void includeRejected() {
+        admitted.putAll(cursors);
+        admitted.keySet().retainAll(cursors.keySet());
+    }
+
+    private static void advance(Map<String, Cursor> cursors, String peer, Cursor cursor) {
         cursors.merge(
                 peer,
                 cursor,

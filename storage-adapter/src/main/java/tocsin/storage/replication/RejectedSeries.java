@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.storage.head.HeadReplica;
 
-/// Remembers that this member rejected series which a peer has. Its cursors then stand still, so
-/// that a later copy fetches everything since. Thread-safe.
+/// Remembers that this member rejected series which a peer has. Its saved cursors then stand still,
+/// so that a later copy fetches everything since. Thread-safe.
 final class RejectedSeries {
     private final HeadReplica head;
     private volatile @Nullable Labels last;

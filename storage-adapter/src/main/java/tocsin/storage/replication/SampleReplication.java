@@ -266,9 +266,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
             // As when a peer is lost, its last batches may have reached only one of the others.
             streams.values().forEach(stream -> stream.require(Need.REPAIR));
         }
-        if (local.rejected().exist()) {
-            return;
-        }
+        boolean hasAllSeries = !local.rejected().exist();
         var followed = new HashSet<Long>();
         followed.add(local.arrivals().cursor().storeId());
         cursors.values().forEach(cursor -> followed.add(cursor.storeId()));
@@ -280,7 +278,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
             copyIndirectSamples(ahead);
         } else if (streams.values().stream()
                 .allMatch(stream -> stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
-            cursors.forEach(local.progress()::advance);
+            local.progress().advance(cursors, hasAllSeries);
         }
     }
 
@@ -303,15 +301,23 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
 
     private void fillGaps() throws IOException, InterruptedException {
         if (!streams.isEmpty()) {
-            local.rejected()
-                    .retryIfRoom(() ->
-                            streams.values().forEach(stream -> stream.require(Need.CATCH_UP)));
+            local.rejected().retryIfRoom(this::requestRejected);
         }
         for (var next = catchUp.next(streams.values());
                 next.isPresent();
                 next = catchUp.next(streams.values())) {
             catchUp.copy(next.get());
             strandedAt = ALL;
+        }
+    }
+
+    private void requestRejected() {
+        membership.lock();
+        try {
+            streams.values().forEach(stream -> stream.require(Need.CATCH_UP));
+            catchUp.includeRejected();
+        } finally {
+            membership.unlock();
         }
     }
 

@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -393,6 +394,24 @@ final class SampleReplicationTest {
         awaitEqual();
         write("a", 600, 300);
         assertThat(unreplicated("a")).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberWithRejectedSeriesRepeatsACopyOnlyOnceTheyFit() throws Exception {
+        var progress = new CopyProgress(new StateFile(folder.resolve("progress")), reference);
+        var beforeRejection = new Cursor(7, 1_000, 1);
+        var later = new Cursor(7, 90_000, 90);
+        progress.advance(Map.of("a", beforeRejection), /* hasAllSeries= */ true);
+
+        progress.advance(Map.of("a", later, "b", later), /* hasAllSeries= */ false);
+        assertThat(progress.cursor("a")).isEqualTo(later);
+        assertThat(progress.cursors())
+                .as("what is saved, and offered to peers")
+                .isEqualTo(Map.of("a", beforeRejection));
+
+        progress.includeRejected();
+        assertThat(progress.cursor("a")).isEqualTo(beforeRejection);
+        assertThat(progress.cursor("b")).isEqualTo(Cursor.NONE);
     }
 
     @Test
