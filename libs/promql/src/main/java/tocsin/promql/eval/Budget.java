@@ -157,6 +157,12 @@ final class Budget implements AutoCloseable, Patience {
     /// Counts label sets that the plan creates and keeps.
     void labels(int count) {
         compareLabels(count);
+        reserveLabels(count);
+    }
+
+    /// Reserves memory for label sets before the first is built, so that a query which cannot fit
+    /// fails without that work. [#compareLabels] counts the work.
+    void reserveLabels(long count) {
         reserve(count * (LABEL_SET_BYTES + 8L * labelsPerSeries));
     }
 

@@ -41,9 +41,10 @@ final class HistogramGroups {
         int[] ofNative = new int[size];
         bounds = new double[size];
         malformed = new boolean[size];
+        budget.reserveLabels(size);
         var finding = new Finding();
         for (int row = 0; row < size; row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             Labels labels = input.labels(row);
             Double bound = GoNumber.parse(labels.get(BUCKET));
             malformed[row] = bound == null;

@@ -38,6 +38,7 @@ final class JoinTable {
         this.delayed = delayed;
         this.many = many;
         this.one = one;
+        budget.reserveLabels(one.size() + 2L * many.size());
         oneSignatures = signaturesOf(one, budget);
         manySignatures = signaturesOf(many, budget);
         ones = rowsBySignature();
@@ -48,7 +49,7 @@ final class JoinTable {
         single = new int[many.size()];
         Arrays.fill(single, -1);
         for (int row = 0; row < single.length; row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             int[] found = ones[manySignatures[row]];
             if (found.length == 1) {
                 single[row] = pair(row, found[0]);
@@ -73,7 +74,7 @@ final class JoinTable {
     private int[] signaturesOf(Shape shape, Budget budget) {
         int[] found = new int[shape.size()];
         for (int row = 0; row < found.length; row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             Labels key = signature(node.matching(), shape.labels(row));
             Integer place = signatures.putIfAbsent(key, keys.size());
             found[row] = place == null ? keys.size() : place;

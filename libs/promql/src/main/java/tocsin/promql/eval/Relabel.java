@@ -79,10 +79,11 @@ final class Relabel {
     static Relabel of(Shape input, Rule rule, Budget budget) {
         Map<Labels, Integer> places = HashMap.newHashMap(input.size());
         var output = new Shape.Builder();
+        budget.reserveLabels(input.size());
         int[] targets = new int[input.size()];
         boolean injective = true;
         for (int row = 0; row < targets.length; row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             Named named = rule.name(input.labels(row), input.drops(row));
             budget.hold(named.characters() / CHARACTERS);
             budget.reserve(named.characters());

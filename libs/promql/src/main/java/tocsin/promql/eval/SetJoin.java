@@ -49,9 +49,10 @@ final class SetJoin implements VectorNode {
         }
 
         private int[] signatures(Expr.Matching matching, Shape shape, Budget budget) {
+            budget.reserveLabels(shape.size());
             int[] found = new int[shape.size()];
             for (int row = 0; row < found.length; row++) {
-                budget.labels(1);
+                budget.compareLabels(1);
                 Labels key = JoinTable.signature(matching, shape.labels(row));
                 Integer place = signatures.putIfAbsent(key, signatures.size());
                 found[row] = place == null ? signatures.size() - 1 : place;
