@@ -37,6 +37,9 @@ final class HeapPressure implements BooleanSupplier {
 
         /// Collects garbage, and returns the bytes still in use.
         long collected();
+
+        /// The bytes in use after the last collection, whatever caused it.
+        long live();
     }
 
     HeapPressure(Heap heap, LongSupplier nanos) {
@@ -74,6 +77,11 @@ final class HeapPressure implements BooleanSupplier {
             @Override
             public long collected() {
                 System.gc();
+                return live();
+            }
+
+            @Override
+            public long live() {
                 return pool.getCollectionUsage().getUsed();
             }
         };

@@ -27,13 +27,13 @@ final class HeapTrimmer implements Runnable {
 
     private final HeapPressure.Heap heap;
     private final LongSupplier nanos;
-    private long live;
+    private final long atStart;
     private long notBefore;
 
     HeapTrimmer(HeapPressure.Heap heap, LongSupplier nanos) {
         this.heap = heap;
         this.nanos = nanos;
-        live = heap.used();
+        atStart = heap.used();
         notBefore = nanos.getAsLong();
     }
 
@@ -50,6 +50,7 @@ final class HeapTrimmer implements Runnable {
     @Override
     public void run() {
         long start = nanos.getAsLong();
+        long live = heap.live() > 0 ? heap.live() : atStart;
         long growth = live > LARGE ? live : Math.max(MIN_GROWTH, live / 4);
         if (start - notBefore >= 0 && heap.used() >= live + growth) {
             live = heap.collected();

@@ -16,6 +16,7 @@ final class HeapPressureTest {
         private long nanos;
         private long lasting;
         private long garbage;
+        private long live;
         private int collections;
 
         @Override
@@ -32,7 +33,13 @@ final class HeapPressureTest {
         public long collected() {
             collections++;
             garbage = 0;
-            return lasting;
+            live = lasting;
+            return live;
+        }
+
+        @Override
+        public long live() {
+            return live;
         }
     }
 
@@ -79,6 +86,17 @@ final class HeapPressureTest {
         heap.lasting = 200;
         heap.garbage = 700;
         assertThat(isFullAfter(Duration.ofMinutes(1))).isFalse();
+    }
+
+    @Test
+    void aCollectionIsNotRepeatedToTrimTheHeap() {
+        var trimmer = new HeapTrimmer(heap, () -> heap.nanos);
+        heap.lasting = 100 << 20;
+        assertThat(isFullAfter(MOMENT)).isTrue();
+
+        trimmer.run();
+
+        assertThat(heap.collections).isOne();
     }
 
     @Test
