@@ -40,17 +40,23 @@ final class Canaries {
         return due.size();
     }
 
-    /// Waits for all canaries, and returns the longest delay after `group_wait`.
-    Duration awaitWorstDelay(Duration timeout) {
+    /// A canary, and how long after its `group_wait` it was delivered.
+    record Delay(String name, Instant due, Duration length) {}
+
+    /// Waits for all canaries, and returns the latest.
+    Delay awaitWorstDelay(Duration timeout) {
         Waiting.until(
                 "all canaries are delivered",
                 timeout,
                 () -> due.keySet().stream().allMatch(name -> deliveredAt(name).isPresent()));
         return due.entrySet().stream()
-                .map(each ->
-                        Duration.between(each.getValue(), deliveredAt(each.getKey()).orElseThrow()))
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
+                .map(each -> delay(each.getKey(), each.getValue()))
+                .max(Comparator.comparing(Delay::length))
+                .orElseThrow();
+    }
+
+    private Delay delay(String name, Instant dueAt) {
+        return new Delay(name, dueAt, Duration.between(dueAt, deliveredAt(name).orElseThrow()));
     }
 
     Optional<Instant> deliveredAt(String name) {

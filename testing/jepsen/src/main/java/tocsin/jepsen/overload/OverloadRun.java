@@ -137,7 +137,8 @@ record OverloadRun(
 
     private void measure(
             Cluster cluster, Canaries canaries, Map<String, Long> measures, List<String> findings) {
-        Duration delay = canaries.awaitWorstDelay(TIMEOUT);
+        Canaries.Delay worst = canaries.awaitWorstDelay(TIMEOUT);
+        Duration delay = worst.length();
         long peak =
                 cluster.members().stream()
                         .mapToLong(
@@ -148,7 +149,9 @@ record OverloadRun(
         measures.put("worst delay ms", delay.toMillis());
         measures.put("peak resident MiB", peak);
         if (delay.compareTo(tolerance) > 0) {
-            findings.add("a canary was " + delay.toMillis() + " ms late");
+            findings.add(
+                    "%s, due at %s, was %d ms late"
+                            .formatted(worst.name(), worst.due(), delay.toMillis()));
         }
         if (peak > memory) {
             findings.add("a member used " + peak + " MiB");
