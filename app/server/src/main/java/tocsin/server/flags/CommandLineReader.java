@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.RegexTransformer;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -17,6 +16,8 @@ import tocsin.server.cli.UnknownArgument;
 import tocsin.version.Version;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SequencedMap;
@@ -53,6 +54,7 @@ public final class CommandLineReader {
         CommandLine line = commandLine(flags);
         try {
             var parsed = line.parseArgs(arguments);
+            refuseRepeats(parsed);
             if (!parsed.unmatched().isEmpty()) {
                 return new Request.Refuse(error(unknown(parsed.unmatched().getFirst())));
             }
@@ -70,6 +72,23 @@ public final class CommandLineReader {
         }
     }
 
+    /// A flag of a section may be repeated, as by a chart's `extraArgs`, and its last value counts.
+    private static void refuseRepeats(CommandLine.ParseResult parsed) {
+        var general = new ArrayList<>(parsed.matchedOptions());
+        parsed.commandSpec()
+                .mixins()
+                .values()
+                .forEach(section -> general.removeAll(section.options()));
+        for (var flag : general) {
+            if (!flag.isMultiValue() && Collections.frequency(general, flag) > 1) {
+                throw new IllegalArgumentException(
+                        "flag '"
+                                + flag.longestName().replaceFirst("^-+", "")
+                                + "' cannot be repeated");
+            }
+        }
+    }
+
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])i?B");
 
     /// Allows `--no-` before flag names that contain dots.
@@ -83,6 +102,7 @@ public final class CommandLineReader {
         return new CommandLine(flags)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setAbbreviatedOptionsAllowed(false)
+                .setOverwrittenOptionsAllowed(true)
                 .setTrimQuotes(false)
                 .setUsageHelpWidth(110)
                 .registerConverter(Duration.class, CommandLineReader::duration)
@@ -139,10 +159,7 @@ public final class CommandLineReader {
                     unknown(unmatched.getUnmatched().getFirst());
             case MissingParameterException missing ->
                     "expected argument for flag '" + flag(missing.getMissing().getFirst()) + "'";
-            case OverwrittenOptionException overwritten ->
-                    "flag '"
-                            + flag(overwritten.getOverwritten()).replaceFirst("^-+", "")
-                            + "' cannot be repeated";
+
             default -> cause(e);
         };
     }

@@ -1,7 +1,7 @@
 package tocsin.server.flags;
 
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import tocsin.server.log.LogFormat;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /// The flags of the server: Alertmanager's, unchanged, and Tocsin's own. Filled in by picocli, then
-/// turned into `Options`.
+/// turned into `Options`. The name of a mixin is its heading in the help.
 @Command(
         name = "tocsin",
         description = "A gossip-clustered, highly available alert manager and PromQL rule engine.",
@@ -121,28 +121,28 @@ public class ServerFlags {
             description = "Maximum number of samples that a query may hold in memory.")
     long maxSamples = 50_000_000;
 
-    @ArgGroup(validate = false, heading = "%nStorage and alerts%n")
+    @Mixin(name = "Storage and alerts")
     StorageFlags storage = new StorageFlags();
 
-    @ArgGroup(validate = false, heading = "%nSample replication and HA pairs%n")
+    @Mixin(name = "Sample replication and HA pairs")
     ReplicationFlags replication = new ReplicationFlags();
 
-    @ArgGroup(validate = false, heading = "%nHTTP%n")
+    @Mixin(name = "HTTP")
     WebFlags web = new WebFlags();
 
-    @ArgGroup(validate = false, heading = "%nMemory%n")
+    @Mixin(name = "Memory")
     MemoryFlags memory = new MemoryFlags();
 
-    @ArgGroup(validate = false, heading = "%nRules%n")
+    @Mixin(name = "Rules")
     RuleFlags alerting = new RuleFlags();
 
-    @ArgGroup(validate = false, heading = "%nCluster%n")
+    @Mixin(name = "Cluster")
     ClusterFlags cluster = new ClusterFlags();
 
-    @ArgGroup(validate = false, heading = "%nExternal Alertmanagers%n")
+    @Mixin(name = "External Alertmanagers")
     AlertmanagerFlags alertmanagers = new AlertmanagerFlags();
 
-    @ArgGroup(validate = false, heading = "%nShadow mode%n")
+    @Mixin(name = "Shadow mode")
     ShadowFlags shadow = new ShadowFlags();
 
     @Option(names = "--version", description = "Show the version.")

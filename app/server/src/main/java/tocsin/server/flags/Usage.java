@@ -4,6 +4,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.ColorScheme;
 import picocli.CommandLine.Help.IParamLabelRenderer;
+import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -40,6 +41,20 @@ final class Usage extends Help {
     @Override
     public IParamLabelRenderer parameterLabelRenderer() {
         return DEFAULTS;
+    }
+
+    /// Gives each mixin a section. As argument groups, picocli would lay them out at every start.
+    @Override
+    public List<ArgGroupSpec> optionSectionGroups() {
+        return commandSpec().mixins().entrySet().stream()
+                .map(mixin -> section(mixin.getKey(), mixin.getValue()))
+                .toList();
+    }
+
+    private static ArgGroupSpec section(String heading, CommandSpec flags) {
+        var section = ArgGroupSpec.builder().validate(false).heading("%n" + heading + "%n");
+        flags.options().forEach(section::addArg);
+        return section.build();
     }
 
     private static boolean takesValue(OptionSpec flag) {

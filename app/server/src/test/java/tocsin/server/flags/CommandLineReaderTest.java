@@ -180,6 +180,15 @@ class CommandLineReaderTest {
     }
 
     @Test
+    void aRepeatedFlagLeavesTheOthersOfItsSection() {
+        Options options =
+                served("--storage.path=/data", "--data.retention=1h", "--data.retention=2h");
+
+        assertThat(options.storage().path()).isEqualTo(Path.of("/data"));
+        assertThat(options.storage().retention()).isEqualTo(Duration.ofHours(2));
+    }
+
+    @Test
     void clusterTimesMustBePositiveOnlyWhenThereIsACluster() {
         assertThat(refused("--cluster.peer-timeout=0s"))
                 .contains("Options.PeerTimeout must be positive when clustering is enabled");
