@@ -15,13 +15,15 @@ import java.util.function.Consumer;
 /// After a short stall, the member only has to show that it keeps running. After one that is long
 /// enough to be dropped, it then also asks its peers to compare their copies of the map. A peer
 /// confirms only if it counts this member as live and the copies are equal. The member has
-/// recovered when all have confirmed, or after the sync timeout. If it stalls again within that
-/// timeout, it is starved and would probably stall during a send too, so it waits for the whole
-/// timeout. Confined to that loop.
+/// recovered when those that have confirmed make a majority with it, or after the sync timeout.
+/// Waiting for all would add their pauses to its own. If it stalls again within that timeout, it is
+/// starved and would probably stall during a send too, so it waits for the whole timeout. Confined
+/// to that loop.
 final class StallDetector {
     private final EventLoop loop;
     private final long longestGapNanos;
     private final Set<String> unconfirmed = new TreeSet<>();
+    private int confirmationsNeeded;
     private long beatNanos;
     private long steadyNanos;
     private long timeoutNanos;
@@ -52,6 +54,7 @@ final class StallDetector {
         if (gap > 2 * longestGapNanos) {
             starved = now - gap - timeoutNanos < 0;
             unconfirmed.addAll(peers);
+            confirmationsNeeded = Math.ceilDiv(unconfirmed.size(), 2);
             timeoutNanos = now + ClusterTiming.DEFAULT.syncTimeout().toNanos();
         } else if (now - timeoutNanos >= 0) {
             unconfirmed.clear();
@@ -64,7 +67,10 @@ final class StallDetector {
     /// Records that a peer's copy is equal, and returns whether that completes the recovery. A
     /// reply that has waited through the stall proves nothing.
     boolean confirmedBy(String peer) {
-        return isSteady() && !starved && unconfirmed.remove(peer) && recover();
+        if (isSteady() && !starved && unconfirmed.remove(peer) && --confirmationsNeeded == 0) {
+            unconfirmed.clear();
+        }
+        return recover();
     }
 
     private boolean recover() {

@@ -63,6 +63,28 @@ final class StarvedMemberTest {
         }
     }
 
+    /// Members with the same data collect their heaps at about the same time.
+    @Test
+    void thePausesOfTwoMembersDoNotAddUp() {
+        for (List<String> pair : List.of(List.of("a", "b"), List.of("b", "c"), List.of("c", "a"))) {
+            try (var cluster = new PipelineCluster(0, 3)) {
+                cluster.advance(Duration.ofSeconds(10));
+                Episode episode = cluster.begin("Down", "i");
+                cluster.advance(Duration.ofMillis(500));
+                cluster.members.pause(pair.getFirst(), Duration.ofMillis(2_100));
+                cluster.advance(Duration.ofMillis(2_100));
+                cluster.members.pause(pair.getLast(), Duration.ofSeconds(4));
+                cluster.advance(Duration.ofSeconds(20));
+                cluster.end(episode);
+                cluster.advance(Duration.ofMinutes(1));
+
+                var pages = new Pages(cluster.receiver.pages());
+                assertThat(pages.copies()).isEmpty();
+                assertOnTime(pages, List.of(episode), Duration.ofSeconds(5), 0);
+            }
+        }
+    }
+
     /// During a storm the members' copies are never equal, so each wait for a peer's state lasts
     /// its whole timeout.
     @Test
