@@ -341,7 +341,10 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
                 refused.add(new Refused(sample, reason(verdict), verdict.message()));
             }
         } catch (RefusedSeriesException e) {
-            refused.add(new Refused(sample, Reason.LIMIT, String.valueOf(e.getMessage())));
+            // The series of a flood share one copy of their message, which is larger than they are.
+            String last = refused.isEmpty() ? "" : refused.getLast().message();
+            String message = String.valueOf(e.getMessage());
+            refused.add(new Refused(sample, Reason.LIMIT, last.equals(message) ? last : message));
         }
     }
 

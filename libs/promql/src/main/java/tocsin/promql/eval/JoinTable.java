@@ -21,13 +21,13 @@ final class JoinTable {
     private final boolean delayed;
     private final Shape many;
     private final Shape one;
-    private final Map<Labels, Integer> signatures = new HashMap<>();
+
     private final List<Labels> keys = new ArrayList<>();
     private final int[] manySignatures;
     private final int[] oneSignatures;
     private final int[][] ones;
     private final int[] manyCounts;
-    private final Map<Labels, Integer> outputs = new HashMap<>();
+    private final Map<Labels, Integer> outputs;
     private final Shape.Builder rows = new Shape.Builder();
     private final Map<Long, Integer> pairs = new HashMap<>();
     private final int[] single;
@@ -39,8 +39,10 @@ final class JoinTable {
         this.many = many;
         this.one = one;
         budget.reserveLabels(one.size() + 2L * many.size());
-        oneSignatures = signaturesOf(one, budget);
-        manySignatures = signaturesOf(many, budget);
+        Map<Labels, Integer> signatures = HashMap.newHashMap(one.size());
+        oneSignatures = signaturesOf(one, signatures, budget);
+        manySignatures = many == one ? oneSignatures : signaturesOf(many, signatures, budget);
+        outputs = HashMap.newHashMap(Math.min(one.size(), many.size()));
         ones = rowsBySignature();
         manyCounts = new int[keys.size()];
         for (int signature : manySignatures) {
@@ -66,20 +68,20 @@ final class JoinTable {
         if (matching.on()) {
             return labels.retain(matching.labels());
         }
-        var ignored = new ArrayList<>(matching.labels());
-        ignored.add(Labels.METRIC_NAME);
-        return labels.without(ignored);
+        return labels.filter(
+                name -> !name.equals(Labels.METRIC_NAME) && !matching.labels().contains(name));
     }
 
-    private int[] signaturesOf(Shape shape, Budget budget) {
+    private int[] signaturesOf(Shape shape, Map<Labels, Integer> signatures, Budget budget) {
         int[] found = new int[shape.size()];
         for (int row = 0; row < found.length; row++) {
             budget.compareLabels(1);
             Labels key = signature(node.matching(), shape.labels(row));
-            Integer place = signatures.putIfAbsent(key, keys.size());
+            Integer place = signatures.get(key);
             found[row] = place == null ? keys.size() : place;
             if (place == null) {
-                keys.add(key);
+                keys.add(SharedLabels.of(key));
+                signatures.put(keys.getLast(), found[row]);
             }
         }
         return found;
