@@ -51,6 +51,11 @@ public final class RuleVariables {
         return expanded;
     }
 
+    /// Whether a text has a variable.
+    public static boolean occurIn(String text) {
+        return VARIABLE.matcher(text).find();
+    }
+
     /// Describes the first variable in the expressions of groups that get none.
     public static Optional<String> unexpanded(List<RuleGroupSpec> groups) {
         return groups.stream()

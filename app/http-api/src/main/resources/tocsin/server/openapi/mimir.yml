@@ -138,4 +138,4 @@ components:
       description: Stored. Evaluation follows within a second
       content:
         application/json:
-          schema: {type: object, properties: {status: {type: string}, data: {type: [object, "null"], description: Always null}, errorType: {type: string}, error: {type: string}}}
+          schema: {type: object, properties: {status: {type: string}, data: {type: [object, "null"], description: Always null}, errorType: {type: string}, error: {type: string}, warnings: {type: array, items: {type: string}}}}

@@ -2,7 +2,6 @@ package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
 import tocsin.config.Storages;
-import tocsin.config.internal.RuleVariables;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
@@ -179,10 +178,7 @@ public record MemberReplayFactory(
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report().strip());
         }
-        RuleVariables.unexpanded(submitted)
-                .ifPresent(reason -> {
-                    throw new IllegalArgumentException(reason);
-                });
+
         groups.addAll(submitted);
         return groups;
     }

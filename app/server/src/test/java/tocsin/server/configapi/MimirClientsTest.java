@@ -553,13 +553,14 @@ class MimirClientsTest {
     }
 
     @Test
-    void anUploadWithAVariableIsRefused() throws Exception {
+    void anUploadWithAVariableIsStoredWithAWarning() throws Exception {
         var response =
                 cluster.as("shop")
                         .post(
                                 GROUPS + "/variables",
                                 "{name: g, rules: [{alert: A, expr: 'up{job=\"%{PATH}\"}'}]}");
-        expect(400, response);
-        assertThat(response.body()).contains("%{PATH} is expanded only");
+        expect(202, response);
+        assertThat(response.body()).contains("warnings", "%{PATH} is expanded only");
+        expect(202, cluster.as("shop").delete(GROUPS + "/variables"));
     }
 }

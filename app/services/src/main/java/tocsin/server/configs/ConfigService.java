@@ -182,10 +182,7 @@ public final class ConfigService {
         if (!compiled.isValid()) {
             throw ConfigException.invalid(compiled.errors());
         }
-        RuleVariables.unexpanded(compiled.groups())
-                .ifPresent(reason -> {
-                    throw ConfigException.invalid(reason);
-                });
+
         // A gateway with one credential for all tenants must not let each read the others.
         for (RuleGroupSpec group : compiled.groups()) {
             if (group.sourceTenants().isPresent() && !teams.allowsSourceTenants(group.scope())) {
@@ -246,6 +243,15 @@ public final class ConfigService {
             }
             throw e;
         }
+    }
+
+    /// What the author of a valid upload should know.
+    public Optional<String> warning(Tenant tenant, String namespace, String text) {
+        if (!RuleVariables.occurIn(text)) {
+            return Optional.empty();
+        }
+        DocumentKey key = Upload.groupKey(tenant, namespace, text);
+        return RuleVariables.unexpanded(teams.compile(document(key, Content.of(text))).groups());
     }
 
     /// Sets who learns of refused uploads.

@@ -1,5 +1,8 @@
 package tocsin.server.api.configs;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -27,14 +30,13 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Mimir's routes for a tenant's stored rule groups. Path parameters arrive as [PathNames].
 @Path(MimirMount.GROUPS)
 @Scoped(Scoping.CONFINED)
 public final class RuleGroupsResource {
-    private static final String ACCEPTED =
-            "{\"status\":\"success\",\"data\":null,\"errorType\":\"\",\"error\":\"\"}";
 
     /// The group's tree, its text as that grows, and the response.
     private static final long LISTED_CHARACTER_BYTES = 8;
@@ -99,8 +101,10 @@ public final class RuleGroupsResource {
             @Context HttpHeaders headers)
             throws IOException, InterruptedException {
         Tenant tenant = Requests.tenant(configs, headers);
-        configs.upload(tenant, PathNames.name(namespace), Upload.text(body), Requests.edit());
-        return accepted();
+        String name = PathNames.name(namespace);
+        String text = Upload.text(body);
+        configs.upload(tenant, name, text, Requests.edit());
+        return accepted(configs.warning(tenant, name, text));
     }
 
     /// Deletes one group.
@@ -112,7 +116,7 @@ public final class RuleGroupsResource {
             @Context HttpHeaders headers)
             throws InterruptedException {
         configs.delete(key(namespace, group, headers), Requests.edit());
-        return accepted();
+        return accepted(Optional.empty());
     }
 
     /// Deletes the groups of a namespace.
@@ -125,7 +129,7 @@ public final class RuleGroupsResource {
                 Requests.tenant(configs, headers),
                 PathNames.name(namespace),
                 Requests.edit().author());
-        return accepted();
+        return accepted(Optional.empty());
     }
 
     private DocumentKey key(String namespace, String group, HttpHeaders headers) {
@@ -135,7 +139,15 @@ public final class RuleGroupsResource {
                 PathNames.name(group));
     }
 
-    private static Response accepted() {
-        return Response.accepted(ACCEPTED).type(MediaType.APPLICATION_JSON_TYPE).build();
+    private static Response accepted(Optional<String> warning) {
+        ObjectNode body =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("status", "success")
+                        .putNull("data")
+                        .put("errorType", "")
+                        .put("error", "");
+        warning.ifPresent(text -> body.putArray("warnings").add(text));
+        return Response.accepted(body.toString()).type(MediaType.APPLICATION_JSON_TYPE).build();
     }
 }
