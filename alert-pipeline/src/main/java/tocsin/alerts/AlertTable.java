@@ -157,6 +157,16 @@ public final class AlertTable {
         }
     }
 
+    /// Whether every alert passes a test. Those that were added last are usually tested first.
+    public boolean allMatch(Predicate<Tracked> test) {
+        for (int index = size - 1; index >= 0; index--) {
+            if (!test.test(at(index))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// The current versions of the alerts that pass a test.
     public List<Alert> select(Predicate<Tracked> test) {
         var found = new ArrayList<Alert>();

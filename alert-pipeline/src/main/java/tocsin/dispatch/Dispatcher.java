@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Groups alerts and flushes each group on schedule. Every member forms every group. Timers are
@@ -43,6 +44,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private final FlushQueue flushes;
     private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
     private Predicate<Flush> admitted = _ -> true;
+    private Function<Alert, Optional<Instant>> heldEnd = _ -> Optional.empty();
     private Route tree;
     private boolean open;
 
@@ -96,6 +98,12 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Sets a test without which a flush is skipped.
     public void flushOnlyIf(Predicate<Flush> test) {
         admitted = test;
+    }
+
+    /// Sets how to find the end of an alert whose resolution is held. An alert that joins a group
+    /// which only such alerts have kept waits no longer than in a new one.
+    public void findHoldsWith(Function<Alert, Optional<Instant>> end) {
+        heldEnd = end;
     }
 
     /// Starts flushing. Overdue groups are flushed at once.
@@ -226,6 +234,12 @@ public final class Dispatcher implements AlertStore.Listener {
                 }
                 group = begin(route, labels, alert, here);
             }
+            if (open
+                    && !group.has(alert.fingerprint())
+                    && !before.held().contains(id)
+                    && group.isKeptByHolds(heldEnd)) {
+                flushAsNew(group, alert);
+            }
             if (group.put(tracked)) {
                 joined.add(group, alert);
             }
@@ -303,14 +317,16 @@ public final class Dispatcher implements AlertStore.Listener {
         }
         arm(group);
         if (open && !isNew) {
-            catchUp(group, GroupState.first(route, alert, known).nextFlush());
+            // A peer has flushed it before this member had its alerts, which may be first in the
+            // send order.
+            flushAsNew(group, alert);
         }
         return group;
     }
 
-    /// Repeats a flush that a peer made before this member had the group's alerts, because this
-    /// member may be first in the send order.
-    private void catchUp(Group group, Instant first) {
+    /// Adds the flush that a new group of this alert would have, unless a regular one comes first.
+    private void flushAsNew(Group group, Alert alert) {
+        Instant first = GroupState.first(group.route(), alert, Optional.empty()).nextFlush();
         long version = group.state().version();
         if (first.isBefore(group.state().nextFlush())) {
             parts.loop()

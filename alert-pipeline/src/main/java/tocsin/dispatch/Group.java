@@ -15,7 +15,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The alerts of one route that share the labels it groups by.
@@ -72,6 +74,14 @@ final class Group {
 
     List<Alert> alerts(Predicate<Tracked> test) {
         return alerts.select(test);
+    }
+
+    /// Whether its last flush would have ended it, had the resolutions of its alerts not been held.
+    boolean isKeptByHolds(Function<Alert, Optional<Instant>> heldEnd) {
+        Instant lastFlush = state.nextFlush().minus(route.groupInterval());
+        return !isEmpty()
+                && alerts.allMatch(
+                        each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
     }
 
     boolean has(Fingerprint alert) {

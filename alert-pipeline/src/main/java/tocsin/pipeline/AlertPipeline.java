@@ -214,6 +214,7 @@ public final class AlertPipeline {
                                 parts.replication().isFirstStart(),
                                 this::config));
         dispatcher.flushOnlyIf(recovery::admit);
+        dispatcher.findHoldsWith(late::heldEnd);
         dispatcher.beforeFlush(this::cacheMuting);
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);

@@ -638,6 +638,27 @@ final class MissedIncidentsTest {
         assertThat(inhibitedBy(b, "Host")).isOne();
     }
 
+    /// The group flushes at 30 s and 330 s. Only in the first case would it then have ended.
+    @ParameterizedTest
+    @CsvSource({"200, true", "335, false"})
+    void aHeldAlertDoesNotDelayTheNextOneOfItsGroup(long end, boolean isSentAsNew) {
+        Member a = start("a");
+        start("b");
+        send(a, firing("Disk", 0));
+        advanceTo(200);
+        send(a, firing("Disk", 0));
+        advanceTo(340);
+        hold(a, "Disk", 0, end);
+
+        Labels other = labels("Disk").with("device", "sdb");
+        send(a, new Alert(other, Labels.EMPTY, at(340), at(900), at(340), "", false));
+        advanceTo(369);
+        assertThat(received).containsExactly("Disk 0");
+        advanceTo(400);
+
+        assertThat(received).filteredOn("Disk 340"::equals).hasSize(isSentAsNew ? 1 : 0);
+    }
+
     /// The other side of a partition began its own page after the end that the hold has.
     @Test
     void norDoesItsVersionWithALaterStart() {

@@ -43,6 +43,7 @@ import tocsin.routing.Route;
 import tocsin.silence.Silences;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -223,6 +224,11 @@ public final class LateAlerts {
 
     public boolean isHeld(Alert stored) {
         return holds.isHeld(stored);
+    }
+
+    /// The end that a stored alert would get, if it is held.
+    public Optional<Instant> heldEnd(Alert stored) {
+        return holds.endOf(stored);
     }
 
     /// Calls the listener on every member when an alert fires again during its hold.
