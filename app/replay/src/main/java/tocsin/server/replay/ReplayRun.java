@@ -4,6 +4,7 @@ import org.slf4j.MDC;
 
 import tocsin.alert.Alert;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.RuleVariables;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
@@ -402,6 +403,7 @@ public final class ReplayRun {
 
         var warnings = new ArrayList<>(failures.warnings());
         warnings.addAll(timeline.warnings());
+        RuleVariables.unexpanded(change.groups()).ifPresent(warnings::add);
         warnings.addAll(MissingSamples.warnings(input, input.parsed(change.groups())));
         warnings.addAll(MissingSamples.unreplayedInputs(input, change.groups()));
         if (change.routing().isPresent()) {

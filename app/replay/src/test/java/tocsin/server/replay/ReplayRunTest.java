@@ -257,6 +257,14 @@ class ReplayRunTest {
     }
 
     @Test
+    void aVariableThatStayedAsTextIsReported() throws Exception {
+        Run run =
+                alone("groups: [{name: g, rules: [{alert: A, expr: 'load{host=\"%{H}\"} > 5'}]}]");
+
+        assertThat(run.warnings()).anyMatch(warning -> warning.contains("%{H} is expanded only"));
+    }
+
+    @Test
     void missingMetricsAreReportedUnlessTheRuleTestsForAbsence() throws Exception {
         Run run = alone("groups: [{name: g, rules: [{alert: A, expr: 'lod > 5 or absent(up)'}]}]");
         assertThat(run.warnings())
