@@ -234,10 +234,7 @@ public final class Dispatcher implements AlertStore.Listener {
                 }
                 group = begin(route, labels, alert, here);
             }
-            if (open
-                    && !group.has(alert.fingerprint())
-                    && !before.held().contains(id)
-                    && group.isKeptByHolds(heldEnd)) {
+            if (open && !before.held().contains(id) && group.isNewButForHolds(alert, heldEnd)) {
                 flushAsNew(group, alert);
             }
             if (group.put(tracked)) {
@@ -317,8 +314,8 @@ public final class Dispatcher implements AlertStore.Listener {
         }
         arm(group);
         if (open && !isNew) {
-            // A peer has flushed it before this member had its alerts, which may be first in the
-            // send order.
+            // A peer flushed it before this member had its alerts, but this member may be the
+            // sender.
             flushAsNew(group, alert);
         }
         return group;

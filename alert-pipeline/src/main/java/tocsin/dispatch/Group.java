@@ -76,12 +76,14 @@ final class Group {
         return alerts.select(test);
     }
 
-    /// Whether its last flush would have ended it, had the resolutions of its alerts not been held.
-    boolean isKeptByHolds(Function<Alert, Optional<Instant>> heldEnd) {
+    /// Whether an alert would start this group again, had holds not kept it past its last flush.
+    boolean isNewButForHolds(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
+        if (isEmpty() || has(joining.fingerprint()) || heldEnd.apply(joining).isPresent()) {
+            return false;
+        }
         Instant lastFlush = state.nextFlush().minus(route.groupInterval());
-        return !isEmpty()
-                && alerts.allMatch(
-                        each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
+        return alerts.allMatch(
+                each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
     }
 
     boolean has(Fingerprint alert) {

@@ -178,7 +178,6 @@ public record MemberReplayFactory(
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report().strip());
         }
-
         groups.addAll(submitted);
         return groups;
     }

@@ -159,7 +159,6 @@ public final class CommandLineReader {
                     unknown(unmatched.getUnmatched().getFirst());
             case MissingParameterException missing ->
                     "expected argument for flag '" + flag(missing.getMissing().getFirst()) + "'";
-
             default -> cause(e);
         };
     }

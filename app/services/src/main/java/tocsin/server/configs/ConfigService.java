@@ -182,7 +182,6 @@ public final class ConfigService {
         if (!compiled.isValid()) {
             throw ConfigException.invalid(compiled.errors());
         }
-
         // A gateway with one credential for all tenants must not let each read the others.
         for (RuleGroupSpec group : compiled.groups()) {
             if (group.sourceTenants().isPresent() && !teams.allowsSourceTenants(group.scope())) {

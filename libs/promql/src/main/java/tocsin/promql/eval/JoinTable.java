@@ -21,7 +21,6 @@ final class JoinTable {
     private final boolean delayed;
     private final Shape many;
     private final Shape one;
-
     private final List<Labels> keys = new ArrayList<>();
     private final int[] manySignatures;
     private final int[] oneSignatures;

@@ -37,7 +37,6 @@ import java.util.function.Predicate;
 @Path(MimirMount.GROUPS)
 @Scoped(Scoping.CONFINED)
 public final class RuleGroupsResource {
-
     /// The group's tree, its text as that grows, and the response.
     private static final long LISTED_CHARACTER_BYTES = 8;
 
