@@ -248,10 +248,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                             tracer.config().silences().stream()
                                                     .filter(each -> ids.contains(each.id()))
                                                     .max(Comparator.comparing(Silence::endsAt))
-                                                    .map(each ->
-                                                            asClause(SilenceTrace.name(each))
-                                                                    + " "
-                                                                    + SilenceTrace.end(each))
+                                                    .map(each -> passed(each, send.event().at()))
                                                     .orElse("its silence had ended");
                                     case Detail.Inhibited(var sources, _) ->
                                             inhibitionEnded(send, sources);
@@ -263,6 +260,16 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 + (send.reason().equals(Optional.of(SendReason.REPEAT))
                                         ? ", and " + repeatSetting(send) + " had passed"
                                         : ""));
+    }
+
+    /// Why a silence that had muted the alert did not stop its notification.
+    static String passed(Silence silence, Instant sentAt) {
+        String name = asClause(SilenceTrace.name(silence));
+        return silence.endsAt().isAfter(sentAt.plus(Replication.CLOCKS_APART))
+                ? "late samples showed that it was due before "
+                        + name
+                        + " began, or the sending member lacked that silence"
+                : name + " " + SilenceTrace.end(silence);
     }
 
     /// Whether other alerts of the group would have caused the notification anyway.
