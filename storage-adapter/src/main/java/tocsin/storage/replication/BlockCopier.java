@@ -230,7 +230,11 @@ final class BlockCopier {
                 .addKeyValue("bytes", block.bytes())
                 .addKeyValue("pending_blocks", pending())
                 .log("Copying a block from a peer");
-        List<DeleteRequest> deletions = local.deletions().all();
+        var barrier = new DeletionBarrier(peer, List.of(), local, client);
+        barrier.updatePeer();
+        for (String name : BlockInfo.MUTABLE_FILES) {
+            Files.deleteIfExists(directory.resolve(name));
+        }
         for (String name : block.files()) {
             FileTransfer.download(
                     offset -> client.file(peer, block.ulid(), name, offset),
@@ -238,7 +242,9 @@ final class BlockCopier {
         }
         boolean fillsGap = !Collections.disjoint(local.progress().neededSources(), block.sources());
         try {
-            local.store().install(directory);
+            if (!barrier.tryStore(() -> local.store().install(directory))) {
+                return; // The block is still wanted, and its download resumes.
+            }
         } catch (CorruptDataException | NewerFormatException e) {
             LOG.atError()
                     .addKeyValue("peer", peer)
@@ -259,7 +265,6 @@ final class BlockCopier {
         }
         retryNanos.remove(block.ulid());
         copied.add(block.ulid());
-        local.deletions().repeatSince(deletions);
     }
 
     /// Leaves as much again for compaction, so that a copy does not fill the disk that alerts need.

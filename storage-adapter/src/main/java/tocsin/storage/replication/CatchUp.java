@@ -92,7 +92,6 @@ final class CatchUp {
         }
         try {
             copyHead(stream.peer(), copy);
-            local.deletions().repeatSince(copy.plan.deletions());
             local.progress().neededSources().addAll(copy.plan.blockSources());
             blocks.review(stream.peer());
         } catch (ReplicationClient.UnreachableException e) {
@@ -131,6 +130,7 @@ final class CatchUp {
 
     private void copyHead(String peer, Copy copy) throws IOException, InterruptedException {
         HeadRange range = copy.plan.head();
+        var barrier = new DeletionBarrier(peer, copy.plan.deletions(), local, client);
         long logAt = local.nanos();
         while (copy.nextId < range.endId()) {
             pendingSeries = range.endId() - copy.nextId;
@@ -141,15 +141,18 @@ final class CatchUp {
                         .addKeyValue("pending_series", pendingSeries)
                         .log("Copying recent samples from a peer");
             }
+            barrier.updatePeer();
             HeadPage page = client.head(peer, range.startingAt(copy.nextId));
-            merge(page, copy);
-            copy.nextId = page.nextId();
+            PeerSeries.Table table =
+                    copy.series.resolve(
+                            page.series().keySet().stream().mapToInt(Integer::intValue));
+            if (barrier.tryStore(() -> merge(page, table, copy))) {
+                copy.nextId = page.nextId();
+            }
         }
     }
 
-    private void merge(HeadPage page, Copy copy) throws IOException, InterruptedException {
-        PeerSeries.Table table =
-                copy.series.resolve(page.series().keySet().stream().mapToInt(Integer::intValue));
+    private void merge(HeadPage page, PeerSeries.Table table, Copy copy) throws IOException {
         var resolved = new ArrayList<HeadReplica.SeriesChunks>();
         long oldest = Long.MAX_VALUE;
         for (var each : page.series().entrySet()) {

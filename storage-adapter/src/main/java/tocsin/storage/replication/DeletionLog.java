@@ -9,18 +9,25 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Set;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 
 /// The deletions that this store has applied, kept for absent peers until their range leaves the
-/// retention period. Members exchange them before each copy, so no copy restores deleted samples.
+/// retention period. Thread-safe.
 final class DeletionLog {
     private static final int MAX_ENTRIES = 50_000;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final StateFile file;
     private final LocalStore store;
     private final InstantSource clock;
     private volatile List<DeleteRequest> applied;
+
+    /// Adds copied samples to the store.
+    interface Write {
+        void run() throws IOException;
+    }
 
     DeletionLog(StateFile file, LocalStore store, InstantSource clock) throws IOException {
         this.file = file;
@@ -55,7 +62,7 @@ final class DeletionLog {
         if (requests.isEmpty()) {
             return 0;
         }
-        lock.lock();
+        lock.writeLock().lock();
         try {
             int series = 0;
             for (DeleteRequest request : requests) {
@@ -65,23 +72,28 @@ final class DeletionLog {
             file.write(out -> Lists.write(out, applied, DeleteRequest::write));
             return series;
         } finally {
-            lock.unlock();
+            lock.writeLock().unlock();
         }
     }
 
     /// Applies those of a peer's deletions that are new here.
     void merge(List<DeleteRequest> requests) throws IOException {
-        apply(without(requests, applied));
+        var known = new HashSet<>(applied);
+        apply(requests.stream().filter(request -> !known.contains(request)).toList());
     }
 
-    /// Repeats the deletions made after `before` was read, for samples that were in transit.
-    void repeatSince(List<DeleteRequest> before) throws IOException {
-        apply(without(all(), before));
-    }
-
-    private static List<DeleteRequest> without(
-            List<DeleteRequest> requests, List<DeleteRequest> known) {
-        var excluded = new HashSet<>(known);
-        return requests.stream().filter(request -> !excluded.contains(request)).toList();
+    /// Runs a write if `known` has every deletion, and returns whether it did. New deletions wait
+    /// for it.
+    boolean writeIfCoveredBy(Set<DeleteRequest> known, Write write) throws IOException {
+        lock.readLock().lock();
+        try {
+            if (!known.containsAll(all())) {
+                return false;
+            }
+            write.run();
+            return true;
+        } finally {
+            lock.readLock().unlock();
+        }
     }
 }

@@ -217,6 +217,9 @@ final class Protocol {
             long bytes,
             int chunkFiles,
             List<String> sources) {
+        /// The files that a deletion rewrites.
+        static final List<String> MUTABLE_FILES = List.of("tombstones", "meta.json");
+
         private static final Pattern ULID = Pattern.compile("[0-9A-Z]{26}");
 
         static BlockInfo of(Block block) {
@@ -256,13 +259,14 @@ final class Protocol {
             return minTime < other.maxTime && other.minTime < maxTime;
         }
 
-        /// The block's files. Those that a deletion rewrites come last.
+        /// The block's files. The mutable ones come last.
         List<String> files() {
             var files = new ArrayList<String>();
             for (int number = 1; number <= chunkFiles; number++) {
                 files.add(String.format(Locale.ROOT, "chunks/%06d", number));
             }
-            files.addAll(List.of("index", "tombstones", "meta.json"));
+            files.add("index");
+            files.addAll(MUTABLE_FILES);
             return files;
         }
     }

@@ -51,7 +51,8 @@ import java.util.random.RandomGenerator;
 ///   needed. It is saved after those samples, so a crash can only make the next copy longer.
 /// - A member that knows that it lacks a range reports it in [#completeSince], until it has the
 ///   samples or no live peer offers them. A failed copy changes nothing.
-/// - Members exchange deletions before each copy ([DeletionLog]), so no copy restores a sample.
+/// - Members exchange deletions before each copy ([DeletionLog]), and again if one arrives
+///   meanwhile ([DeletionBarrier]), so no copy restores a sample.
 ///
 /// All waiting goes through a [BlockingScheduler], with no lock held, so that the simulation can
 /// run this code in virtual time.

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
@@ -28,6 +29,7 @@ import tocsin.storage.codec.ByteOut;
 import tocsin.storage.local.Contents;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
+import tocsin.storage.replication.ReplicaCluster.Request;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Compares each member with one undisturbed store that takes the same writes.
@@ -97,6 +101,11 @@ final class SampleReplicationTest {
     private void write(String member, int from, int to) {
         assertThat(cluster.get(member).store().append(samples(from, to))).isEmpty();
         assertThat(reference.append(samples(from, to))).isEmpty();
+    }
+
+    private void delete(String member, int from, int to) throws IOException {
+        cluster.get(member).replication().delete(GAUGE, at(from), at(to));
+        reference.delete(GAUGE, at(from), at(to));
     }
 
     private void awaitEqual() throws Exception {
@@ -281,13 +290,70 @@ final class SampleReplicationTest {
         cluster.start("a", "b", "c");
         awaitEqual();
         cluster.stop("c");
-        cluster.get("a").replication().delete(GAUGE, at(5 * HOUR), at(900));
-        reference.delete(GAUGE, at(5 * HOUR), at(900));
+        delete("a", 5 * HOUR, 900);
         assertThat(cluster.contents("b")).isEqualTo(Contents.of(reference));
         write("b", 600, 0);
         cluster.wipe("a");
         cluster.stop("b");
         cluster.start("b", "c", "a");
+        awaitEqual();
+    }
+
+    @Test
+    void blocksOfAPeerThatMissedADeletionDoNotRestoreItsSamples() throws Exception {
+        stopAndWriteBlocks(9 * HOUR, 600);
+        cluster.start("b");
+        delete("b", 5 * HOUR, 900);
+        write("b", 600, 0);
+        cluster.stop("b");
+        BlockFolders.remove(folder.resolve("a"));
+        cluster.unlinked = Set.of("b", "c");
+
+        // The empty member chooses c's blocks, and learns of the deletion before it gets one.
+        var knowsDeletion = new AtomicBoolean();
+        cluster.dropped =
+                request -> {
+                    if (request.equals(new Request("a", "b", Protocol.HEAD))) {
+                        knowsDeletion.set(true);
+                        return true;
+                    }
+                    return request.from().equals("c")
+                            || (request.type() == Protocol.FILE && !knowsDeletion.get());
+                };
+        cluster.start("a", "c");
+        eventually(() ->
+                assertThat(cluster.get("a").replication().status().pendingBlocks()).isEqualTo(3));
+        cluster.start("b");
+        eventually(() -> assertThat(cluster.get("a").store().blocks()).hasSize(3));
+
+        cluster.dropped = _ -> false;
+        cluster.unlinked = Set.of();
+        awaitEqual();
+    }
+
+    /// The second message is a page of the head. The twelfth follows a block's tombstones.
+    @ParameterizedTest
+    @CsvSource({Protocol.HEAD + ", 2", Protocol.FILE + ", 12"})
+    void aDeletionDuringACopyRemovesItsSamplesButNoLaterOnes(int type, int message)
+            throws Exception {
+        stopAndWriteBlocks(9 * HOUR, 600);
+        BlockFolders.remove(folder.resolve("a"));
+        var messages = new AtomicInteger();
+        var released = new CompletableFuture<Boolean>();
+        cluster.dropped =
+                request ->
+                        request.equals(new Request("a", "b", type))
+                                && messages.incrementAndGet() == message
+                                && !released.join();
+        try {
+            cluster.start("b", "a");
+            eventually(() -> assertThat(messages).hasValue(message));
+            delete("b", 5 * HOUR, 0);
+            write("b", 600, 0);
+        } finally {
+            released.complete(true);
+        }
+        eventually(() -> assertThat(cluster.get("a").store().blocks()).hasSize(3));
         awaitEqual();
     }
 
