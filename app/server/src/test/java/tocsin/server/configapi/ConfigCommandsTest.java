@@ -114,6 +114,19 @@ class ConfigCommandsTest {
     }
 
     @Test
+    void diffAndSyncWarnOfAVariableThatStaysText() throws Exception {
+        write("env.yml", "groups: [{name: g, rules: [{alert: A, expr: 'up{job=\"%{PATH}\"}'}]}]");
+        write("plain.yml", "groups: [{name: g, rules: [{alert: B, expr: up}]}]");
+        for (String command : List.of("diff", "sync", "sync")) {
+            Result result = run("variables", "rules", command, folder.toString());
+            assertThat(result.status()).isZero();
+            assertThat(result.err())
+                    .hasLineCount(1)
+                    .contains("env.yml", "%{PATH} is expanded only");
+        }
+    }
+
+    @Test
     void anEmptyMistypedOrInvalidFolderChangesNothing() throws Exception {
         expect(202, cluster.as("root").of("safe").post(path("n"), "{name: g, rules: []}"));
         int writes = cluster.writes();

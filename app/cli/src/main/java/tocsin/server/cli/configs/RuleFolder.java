@@ -1,8 +1,10 @@
 package tocsin.server.cli.configs;
 
+import tocsin.config.internal.RuleVariables;
 import tocsin.files.TextFiles;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.configs.ConfigException;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,23 +37,26 @@ final class RuleFolder {
 
     private final Path folder;
     private final ExpressionSyntax syntax;
+    private final Consumer<String> warnings;
     private final Problems problems = new Problems();
     private final SortedMap<GroupName, String> groups = new TreeMap<>();
 
-    private RuleFolder(Path folder, ExpressionSyntax syntax) {
+    private RuleFolder(Path folder, ExpressionSyntax syntax, Consumer<String> warnings) {
         this.folder = folder;
         this.syntax = syntax;
+        this.warnings = warnings;
     }
 
     /// The groups in their canonical form.
     ///
     /// @throws CommandException if any file is invalid or there is no group, because what is
     ///   missing would be deleted
-    static SortedMap<GroupName, String> read(Path folder, ExpressionSyntax syntax) {
+    static SortedMap<GroupName, String> read(
+            Path folder, ExpressionSyntax syntax, Consumer<String> warnings) {
         if (!Files.isDirectory(folder) || folder.toString().isEmpty()) {
             throw new CommandException("'" + folder + "' is not a folder");
         }
-        var reader = new RuleFolder(folder, syntax);
+        var reader = new RuleFolder(folder, syntax, warnings);
         try (Stream<Path> paths = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : paths.filter(reader::isRuleFile).sorted().toList()) {
                 reader.add(file, TextFiles.read(file));
@@ -89,8 +95,9 @@ final class RuleFolder {
             top.done("a rule file");
         }
         if (own.isEmpty()) {
-            // For the errors alone, which have the lines of the file.
-            var _ = RuleFile.read(file.toString(), text, syntax, own);
+            // Unlike the server's errors, these have the lines of the file.
+            List<RuleGroupSpec> parsed = RuleFile.read(file.toString(), text, syntax, own);
+            RuleVariables.unexpanded(parsed).ifPresent(each -> warnings.accept(file + ": " + each));
         }
         own.all().forEach(problems::add);
         own.warnings().stream()

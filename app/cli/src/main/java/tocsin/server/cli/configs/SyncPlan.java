@@ -40,11 +40,13 @@ record SyncPlan(List<Step> steps, int unchanged, SortedSet<String> otherNamespac
         boolean prune;
 
         SyncPlan plan(Globals globals, ConfigClient client) {
+            PrintStream err = globals.streams().err();
             SortedMap<GroupName, String> wanted =
                     RuleFolder.read(
                             folder,
                             RuleSyntax.forAnyStorage(
-                                    Features.parser(globals.features), QueryLanguage.PROMQL));
+                                    Features.parser(globals.features), QueryLanguage.PROMQL),
+                            text -> err.print("Warning: " + TerminalStream.oneLine(text) + "\n"));
             return of(client.groups(), wanted, prune);
         }
     }
