@@ -5,7 +5,7 @@ alertmanager:
     image:
       registry: registry.example
       repository: tocsin
-      tag: 0.5.0
+      tag: 0.6.0
     # The Alertmanager that Tocsin is compatible with. The Operator drops the keys that this version lacks.
     version: v0.34.0
     resources:
