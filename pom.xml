@@ -89,7 +89,8 @@
     <caffeine.version>3.3.1</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <junit.version>6.1.3</junit.version>
+    <!-- The project uses JUnit 5, and none of its libraries needs 6. -->
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
