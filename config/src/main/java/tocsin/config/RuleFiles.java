@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /// Finds rule files by their globs, and reads them.
 public final class RuleFiles {
@@ -36,7 +37,8 @@ public final class RuleFiles {
     public static List<RuleGroupSpec> read(
             List<String> globs, ExpressionSyntax syntax, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
-        for (FileRead read : readEach(find(globs, problems), syntax)) {
+        for (Path file : find(globs, problems)) {
+            FileRead read = readOne(file, syntax, problems::recover);
             read.problems().forEach(problems::add);
             groups.addAll(read.groups());
         }
@@ -92,29 +94,32 @@ public final class RuleFiles {
 
     /// Reads each file, and keeps their problems separate.
     public static List<FileRead> readEach(Set<Path> files, ExpressionSyntax syntax) {
-        var all = new ArrayList<FileRead>();
-        for (Path file : files) {
-            var own = new Problems();
-            String text = text(file, own);
-            List<RuleGroupSpec> groups = own.isEmpty() ? parse(file, text, syntax, own) : List.of();
-            own.warnings()
-                    .forEach(warning ->
-                            LOG.atWarn()
-                                    .addKeyValue("warning", warning)
-                                    .log("Part of a rule file is ignored"));
-            all.add(new FileRead(file, text, groups, own.all()));
-        }
-        return all;
+        return files.stream().map(file -> readOne(file, syntax, RuleFiles::log)).toList();
+    }
+
+    /// Reads one file, and logs its warnings.
+    ///
+    /// @param recovered receives the errors that did not prevent the reading, which are not logged
+    public static FileRead readOne(
+            Path file, ExpressionSyntax syntax, Consumer<Problem> recovered) {
+        var own = new Problems();
+        String text = text(file, own);
+        List<RuleGroupSpec> groups = own.isEmpty() ? parse(file, text, syntax, own) : List.of();
+        Set<Problem> errors = Set.copyOf(own.recovered());
+        own.warnings().stream().filter(each -> !errors.contains(each)).forEach(RuleFiles::log);
+        own.recovered().forEach(recovered);
+        return new FileRead(file, text, groups, own.all());
+    }
+
+    private static void log(Problem warning) {
+        LOG.atWarn().addKeyValue("warning", warning).log("Part of a rule file is ignored");
     }
 
     private static List<RuleGroupSpec> parse(
             Path file, String text, ExpressionSyntax syntax, Problems problems) {
         try (var _ = RequestMemory.temporary()) {
-            return RuleFile.read(
-                    file.toString(),
-                    RuleVariables.expand(file.toString(), text, problems),
-                    syntax,
-                    problems);
+            return RuleVariables.readRules(
+                    file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems);
         } catch (RejectedExecutionException e) {
             problems.add(new Problem(file.toString(), 0, "", "is too large: " + e.getMessage()));
             return List.of();

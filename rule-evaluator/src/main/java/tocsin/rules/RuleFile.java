@@ -40,7 +40,8 @@ public final class RuleFile {
     }
 
     /// The groups of a file. Where something is wrong a problem is added, and what is returned must
-    /// not be run.
+    /// not be run. An invalid later document of a plain rule file is left out, and its errors are
+    /// [recovered][Problems#recover].
     public static List<RuleGroupSpec> read(
             String file, String text, ExpressionSyntax syntax, Problems problems) {
         return read(file, text, syntax, Unknown.REFUSED, problems);
@@ -49,8 +50,13 @@ public final class RuleFile {
     /// Reads the groups of a file with the given policy for unknown fields.
     public static List<RuleGroupSpec> read(
             String file, String text, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
-        var reader = new RuleFile(file, syntax, unknown, problems);
-        return reader.groups(RuleDocuments.read(file, text, problems));
+        var owners = new HashMap<String, String>();
+        return RuleDocuments.read(
+                file,
+                text,
+                (section, found) ->
+                        new RuleFile(file, syntax, unknown, found).groups(section, owners),
+                problems);
     }
 
     /// Reads one group that is written without the `groups` list around it. The result must not be
@@ -66,15 +72,12 @@ public final class RuleFile {
                 .map(group -> reader.group(group, uniqueName(group, "", new HashMap<>())));
     }
 
-    private List<RuleGroupSpec> groups(List<RuleDocuments.Section> sections) {
+    private List<RuleGroupSpec> groups(RuleDocuments.Section section, Map<String, String> owners) {
         var groups = new ArrayList<RuleGroupSpec>();
-        var owners = new HashMap<String, String>();
-        for (RuleDocuments.Section section : sections) {
-            for (Fields group : entries(section.fields(), "groups")) {
-                groups.add(group(group, uniqueName(group, section.owner(), owners)));
-            }
-            done(section.fields(), "a rule file");
+        for (Fields group : entries(section.fields(), "groups")) {
+            groups.add(group(group, uniqueName(group, section.owner(), owners)));
         }
+        done(section.fields(), "a rule file");
         return groups;
     }
 

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.yaml.Problems;
 
@@ -44,14 +45,57 @@ class RuleDocumentsTest {
     }
 
     @Test
-    void everyDocumentOfAPlainFileLoadsOrFails() {
+    void everyDocumentOfAPlainFileLoads() {
         assertThat(read(GROUPS + "\n---\n" + GROUPS + "\n---\n"))
                 .extracting(RuleGroupSpec::name)
                 .containsExactly("g", "document-2/g");
         assertThat(problems.report()).isEmpty();
+    }
 
-        read(GROUPS + "\n---\ngroups: [");
-        assertThat(problems.report()).contains("r.yml:3");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "groups: [",
+                "groups: 'a",
+                "groups: *a",
+                "groups: \1",
+                "groups: 1",
+                "{groups: [], groups: []}",
+                "groups: [{name: h, rules: [{alert: A}]}]",
+                "notes: none",
+                "kind: PrometheusRule"
+            })
+    void anInvalidLaterDocumentIsSkippedAndRenamesNoGroup(String invalid) {
+        var groups = read(String.join("\n---\n", GROUPS, invalid, GROUPS));
+
+        assertThat(groups).extracting(RuleGroupSpec::name).containsExactly("g", "document-3/g");
+        assertThat(groups.getLast().rules().getFirst().line()).isEqualTo(5);
+        assertThat(problems.report()).isEmpty();
+        assertThat(problems.recovered())
+                .singleElement()
+                .asString()
+                .matches("r.yml:[34]: .*document from line 2 is skipped");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"---\n", "--- # rules\r\n", "--- ", "# rules\n\n%YAML 1.1\n---\n"})
+    void everyFormOfMarkerSeparatesDocuments(String marker) {
+        String document = marker + "{" + GROUPS + "}\n...\n";
+
+        assertThat(read(document + document + marker + "{groups: [")).hasSize(2);
+        assertThat(problems.report()).isEmpty();
+        assertThat(problems.recovered()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# rules\n---\ngroups: 1\n---\n" + GROUPS,
+                "namespace: a\n" + GROUPS + "\n---\ngroups: 1"
+            })
+    void aFirstDocumentAndEveryNamespaceMustBeValid(String text) {
+        read(text);
+        assertThat(problems.all()).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package tocsin.config.internal;
 
+import tocsin.metering.internal.RequestMemory;
+import tocsin.rules.ExpressionSyntax;
+import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.yaml.Problems;
@@ -8,32 +11,85 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// vmalert's `%{NAME}`, which stands for an environment variable. Only the server's own rule files
 /// get its variables, because whoever writes a rule can read them.
 public final class RuleVariables {
     private static final Pattern VARIABLE = Pattern.compile("%\\{([a-zA-Z_][\\w.-]*+)}");
 
+    /// Set to any text, it turns the expansion off, for the server and all commands alike.
+    private static final String OFF = "TOCSIN_NO_RULE_VARIABLES";
+
     private RuleVariables() {}
 
-    /// Replaces the variables in a file with those of this process.
-    public static String expand(String file, String text, Problems problems) {
-        return expand(file, text, System.getenv(), problems);
+    /// Reads a rule file with the variables of this process.
+    public static List<RuleGroupSpec> readRules(
+            String file,
+            String text,
+            ExpressionSyntax syntax,
+            RuleFile.Unknown unknown,
+            Problems problems) {
+        return read(
+                file,
+                text,
+                (expanded, found) -> RuleFile.read(file, expanded, syntax, unknown, found),
+                problems);
+    }
+
+    /// Parses a file with the variables of this process. If only their values make it invalid, it
+    /// is read as Prometheus would read it, and the error is [recovered][Problems#recover].
+    public static <T> T read(
+            String file, String text, BiFunction<String, Problems, T> parser, Problems problems) {
+        return read(file, text, System.getenv(), parser, problems);
+    }
+
+    static <T> T read(
+            String file,
+            String text,
+            Map<String, String> variables,
+            BiFunction<String, Problems, T> parser,
+            Problems problems) {
+        String expanded = expand(file, text, variables, problems);
+        if (expanded.equals(text) || isValid(expanded, parser) || !isValid(text, parser)) {
+            return parser.apply(expanded, problems);
+        }
+        // The parser's errors could quote a secret value.
+        String names =
+                VARIABLE.matcher(text)
+                        .results()
+                        .filter(found -> variables.containsKey(found.group(1)))
+                        .map(MatchResult::group)
+                        .distinct()
+                        .collect(Collectors.joining(" or "));
+        problems.recover(
+                new Problems.Problem(
+                        file,
+                        0,
+                        "",
+                        "all variables stay as text, because the file is invalid with the value of "
+                                + names));
+        return parser.apply(text, problems);
+    }
+
+    private static <T> boolean isValid(String text, BiFunction<String, Problems, T> parser) {
+        var problems = new Problems();
+        try (var _ = RequestMemory.temporary()) {
+            var _ = parser.apply(text, problems);
+        }
+        return problems.isEmpty();
     }
 
     /// One that is not set stays, with a warning, because to Prometheus it is valid text.
     static String expand(
             String file, String text, Map<String, String> variables, Problems problems) {
-        // `kubernetes sync-rules` writes such files from the objects of any namespace.
-        boolean isOwn = !file.endsWith(".k8s.yml");
-        Map<String, String> environment = isOwn ? variables : Map.of();
-        String reason =
-                isOwn
-                        ? "that environment variable is not set"
-                        : "rules from Kubernetes objects get no environment variables";
+        Optional<String> withheld = whyWithheld(file, variables);
+        Map<String, String> environment = withheld.isEmpty() ? variables : Map.of();
+        String reason = withheld.orElse("that environment variable is not set");
         var unset = new TreeSet<String>();
         String expanded =
                 VARIABLE.matcher(text)
@@ -49,6 +105,16 @@ public final class RuleVariables {
                         new Problems.Problem(
                                 file, 0, "", variable + " stays as text, because " + reason)));
         return expanded;
+    }
+
+    private static Optional<String> whyWithheld(String file, Map<String, String> variables) {
+        // `kubernetes sync-rules` writes such files from the objects of any namespace.
+        if (file.endsWith(".k8s.yml")) {
+            return Optional.of("rules from Kubernetes objects get no environment variables");
+        }
+        return variables.getOrDefault(OFF, "").isEmpty()
+                ? Optional.empty()
+                : Optional.of(OFF + " is set");
     }
 
     /// Whether a text has a variable.

@@ -11,6 +11,7 @@ public final class Problems {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
     private final List<Problem> tolerated = new ArrayList<>();
+    private final List<Problem> recovered = new ArrayList<>();
 
     /// One problem.
     ///
@@ -80,14 +81,26 @@ public final class Problems {
         warnings.add(problem);
     }
 
-    /// The warnings, including the tolerated mistakes.
+    /// Adds an error that a reader has worked around, as by skipping a part of the file. It is a
+    /// warning, and fails only a strict check.
+    public void recover(Problem error) {
+        recovered.add(error);
+        warnings.add(error);
+    }
+
+    /// The errors added by [#recover].
+    public List<Problem> recovered() {
+        return List.copyOf(recovered);
+    }
+
+    /// The warnings, including the tolerated mistakes and the recovered errors.
     public List<Problem> warnings() {
         return List.copyOf(warnings);
     }
 
     /// Rewrites the messages collected so far, to remove secrets from them.
     public void redact(UnaryOperator<String> redaction) {
-        for (List<Problem> list : List.of(problems, warnings, tolerated)) {
+        for (List<Problem> list : List.of(problems, warnings, tolerated, recovered)) {
             list.replaceAll(each ->
                     new Problem(
                             each.file(),

@@ -16,31 +16,32 @@ final class SyntaxErrors {
 
     private SyntaxErrors() {}
 
-    static Problems.Problem describe(String file, String text, YamlEngineException error) {
+    static Problems.Problem describe(
+            String file, String text, int linesBefore, YamlEngineException error) {
         int line = 0;
         String cause = String.valueOf(error.getMessage());
         if (error instanceof MarkedYamlEngineException marked) {
             line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), marked);
+            cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), linesBefore, marked);
         } else if (error instanceof ReaderException unreadable) {
             int c = unreadable.getCodePoint();
             line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();
             cause = "the control character U+%04X is not allowed".formatted(c);
         }
-        return new Problems.Problem(file, line, "", "not valid YAML: " + cause);
+        return new Problems.Problem(file, linesBefore + line, "", "not valid YAML: " + cause);
     }
 
     /// The parser quotes the name of an alias or tag, which is how it reads a secret that starts
     /// with `*` or `!`.
-    private static String cause(String line, MarkedYamlEngineException error) {
+    private static String cause(String line, int linesBefore, MarkedYamlEngineException error) {
         String problem = String.valueOf(error.getProblem());
         Matcher undefined = UNDEFINED.matcher(problem);
         return undefined.lookingAt() && Quotable.setsSecret(line)
                 ? undefined.group() + "; a text that begins with * or ! needs quotes"
-                : problem + hint(line, error);
+                : problem + hint(line, linesBefore, error);
     }
 
-    private static String hint(String line, MarkedYamlEngineException error) {
+    private static String hint(String line, int linesBefore, MarkedYamlEngineException error) {
         String problem = String.valueOf(error.getProblem());
         if (problem.contains("escape")) {
             return "; use single quotes, or double the backslash";
@@ -60,7 +61,7 @@ final class SyntaxErrors {
                         " ("
                                 + error.getContext()
                                 + " that starts on line "
-                                + (mark.getLine() + 1)
+                                + (linesBefore + mark.getLine() + 1)
                                 + ")")
                 .orElse("");
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -41,13 +42,15 @@ public final class YamlReader {
     private static final long VALUE_BYTES = 160;
 
     private final String file;
+    private final int linesBefore;
     private final Problems problems;
     private final GoEscapes escapes;
     private int nodes;
 
-    private YamlReader(String file, String text, Problems problems) {
+    private YamlReader(String file, String text, int linesBefore, Problems problems) {
         this.escapes = new GoEscapes(text);
         this.file = file;
+        this.linesBefore = linesBefore;
         this.problems = problems;
     }
 
@@ -63,10 +66,22 @@ public final class YamlReader {
     ///   a warning
     public static List<YamlNode> read(
             String file, String text, Predicate<YamlNode> readsAll, Problems problems) {
+        return read(file, text, 0, readsAll, problems);
+    }
+
+    /// The documents of a part of a file, which a syntax error in another part cannot affect.
+    ///
+    /// @param linesBefore the number of lines that precede the part
+    public static List<YamlNode> read(
+            String file,
+            String text,
+            int linesBefore,
+            Predicate<YamlNode> readsAll,
+            Problems problems) {
         try {
-            return readRepairing(file, text, readsAll, problems);
+            return readRepairing(file, text, linesBefore, readsAll, problems);
         } catch (YamlEngineException e) {
-            problems.add(SyntaxErrors.describe(file, text, e));
+            problems.add(SyntaxErrors.describe(file, text, linesBefore, e));
         } catch (StackOverflowError e) {
             problems.add(new Problem(file, 0, "", "not valid YAML: too many levels"));
         }
@@ -74,13 +89,17 @@ public final class YamlReader {
     }
 
     private static List<YamlNode> readRepairing(
-            String file, String text, Predicate<YamlNode> readsAll, Problems problems) {
+            String file,
+            String text,
+            int linesBefore,
+            Predicate<YamlNode> readsAll,
+            Problems problems) {
         String current = text;
         for (long parsed = 0; ; parsed += text.length()) {
             RequestMemory.Scope failedAttempt = RequestMemory.temporary();
             RequestMemory.charge(CHARACTER_BYTES * current.length());
             try {
-                return new YamlReader(file, current, problems).documents(readsAll);
+                return new YamlReader(file, current, linesBefore, problems).documents(readsAll);
             } catch (MarkedYamlEngineException e) {
                 failedAttempt.close();
                 // Each repair parses the text again, so their number is limited.
@@ -134,14 +153,18 @@ public final class YamlReader {
             problems.warn(
                     new Problem(
                             file,
-                            e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0),
+                            e.getProblemMark().map(this::line).orElse(0),
                             "",
                             "the text after the first document is not valid YAML, and is ignored"));
         }
     }
 
-    private static int line(Node node) {
-        return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
+    private int line(Node node) {
+        return node.getStartMark().map(this::line).orElse(0);
+    }
+
+    private int line(Mark mark) {
+        return linesBefore + mark.getLine() + 1;
     }
 
     private YamlNode scalar(ScalarNode scalar, int line, String path) {
@@ -185,8 +208,7 @@ public final class YamlReader {
         var entries = new LinkedHashMap<String, YamlNode.Entry>();
         var merged = new LinkedHashMap<String, YamlNode.Entry>();
         for (NodeTuple tuple : mapping.getValue()) {
-            int keyLine =
-                    tuple.getKeyNode().getStartMark().map(mark -> mark.getLine() + 1).orElse(line);
+            int keyLine = tuple.getKeyNode().getStartMark().map(this::line).orElse(line);
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
                 problems.add(
                         new Problem(

@@ -33,6 +33,7 @@ import tocsin.server.replay.ReplayReport.Notice;
 import tocsin.server.replay.ReplayReport.Pages;
 import tocsin.server.replay.ReplayReport.PersonPages;
 import tocsin.server.replay.ReplayReport.Run;
+import tocsin.yaml.Problems;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -125,13 +126,15 @@ public final class ReplayRun {
     /// The configuration to replay.
     ///
     /// @param routing empty to replay only the rules
+    /// @param warnings what was skipped when the rules were read
     public record Change(
             List<RuleGroupSpec> groups,
             RuleSettings settings,
             Optional<PipelineConfig> routing,
             OnCallConfig onCall,
             List<ShiftOverride> overrides,
-            List<PerSource> perSource) {
+            List<PerSource> perSource,
+            List<String> warnings) {
         /// Copies the lists.
         public Change {
             groups = List.copyOf(groups);
@@ -145,7 +148,7 @@ public final class ReplayRun {
                 Optional<PipelineConfig> routing,
                 OnCallConfig onCall,
                 List<ShiftOverride> overrides) {
-            this(groups, settings, routing, onCall, overrides, List.of());
+            this(groups, settings, routing, onCall, overrides, List.of(), List.of());
         }
 
         /// A configuration without schedules.
@@ -158,12 +161,24 @@ public final class ReplayRun {
 
         /// A copy with other rules.
         public Change with(List<RuleGroupSpec> others) {
-            return new Change(others, settings, routing, onCall, overrides, perSource);
+            return new Change(others, settings, routing, onCall, overrides, perSource, warnings);
         }
 
         /// A copy with these entries of `evaluation.per_source`.
         public Change withSources(List<PerSource> entries) {
-            return new Change(groups, settings, routing, onCall, overrides, entries);
+            return new Change(groups, settings, routing, onCall, overrides, entries, warnings);
+        }
+
+        /// A copy that warns of the errors from which the reader of its rules has recovered.
+        public Change withWarnings(Problems read) {
+            return new Change(
+                    groups,
+                    settings,
+                    routing,
+                    onCall,
+                    overrides,
+                    perSource,
+                    read.recovered().stream().map(String::valueOf).toList());
         }
 
         /// How early rules must start to be in the right state when the range begins.
@@ -403,6 +418,7 @@ public final class ReplayRun {
 
         var warnings = new ArrayList<>(failures.warnings());
         warnings.addAll(timeline.warnings());
+        warnings.addAll(change.warnings());
         RuleVariables.unexpanded(change.groups()).ifPresent(warnings::add);
         warnings.addAll(MissingSamples.warnings(input, input.parsed(change.groups())));
         warnings.addAll(MissingSamples.unreplayedInputs(input, change.groups()));

@@ -75,16 +75,14 @@ public record MemberReplayFactory(
         List<ShiftOverride> overrides =
                 rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
         var before =
-                new Change(
-                        running,
-                        settings,
-                        Optional.of(runs),
-                        now.onCall(),
-                        overrides,
-                        now.perSource());
+                new Change(running, settings, Optional.of(runs), now.onCall(), overrides)
+                        .withSources(now.perSource());
+        var problems = new Problems();
         long chargedBefore = RequestMemory.charged();
         List<RuleGroupSpec> groups =
-                rules.map(text -> routed.withDefaults(groups(text, running, scope), settings))
+                rules.map(text ->
+                                routed.withDefaults(
+                                        groups(text, running, scope, problems), settings))
                         .orElse(running);
         Optional<SubmittedRouting> submitted =
                 routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
@@ -120,8 +118,9 @@ public record MemberReplayFactory(
                         System::nanoTime);
         return new ReplayRequest(
                 input,
-                new Change(
-                        groups, settings, Optional.of(routes), onCall, overrides, now.perSource()),
+                new Change(groups, settings, Optional.of(routes), onCall, overrides)
+                        .withSources(now.perSource())
+                        .withWarnings(problems),
                 range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,
                 submitted.map(SubmittedRouting::printed),
@@ -154,9 +153,8 @@ public record MemberReplayFactory(
 
     /// The submitted groups, and those of the files that they do not replace.
     private List<RuleGroupSpec> groups(
-            Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender) {
+            Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender, Problems problems) {
         Optional<Scope> scope = scopeOf(rules, now, sender);
-        var problems = new Problems();
         var groups = new ArrayList<RuleGroupSpec>();
         rules.file()
                 .ifPresent(file ->

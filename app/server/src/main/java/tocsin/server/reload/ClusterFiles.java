@@ -8,9 +8,9 @@ import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.FileDifference;
-import tocsin.server.explain.RuleName;
 import tocsin.server.explain.path.Words;
 import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.rulenames.RuleName;
 
 import java.time.Duration;
 import java.util.ArrayList;

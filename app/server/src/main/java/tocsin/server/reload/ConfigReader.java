@@ -7,7 +7,6 @@ import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
-import tocsin.config.RuleFiles;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.SourceTimeout;
@@ -160,7 +159,7 @@ public final class ConfigReader {
                         .orElseThrow(() -> new StartException(problems.report().strip()));
         files.warnings().forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
 
-        metrics.quarantined(ruleFiles.quarantined().size());
+        metrics.quarantined(ruleFiles.alarming());
         LOG.atInfo()
                 .addKeyValue("file", file)
                 .addKeyValue("rule_groups", files.rules().size())
@@ -191,11 +190,7 @@ public final class ConfigReader {
             List<String> files, TocsinFile.Read tocsin, Problems problems) {
         var check =
                 new StorageSyntax(RuleTemplates.checking(this::check), tocsin.storages(), false);
-        if (tocsin.evaluation().quarantine()) {
-            return ruleFiles.read(files, check, problems);
-        }
-        ruleFiles.release();
-        return RuleFiles.read(files, check, problems);
+        return ruleFiles.read(files, check, tocsin.evaluation().quarantine(), problems);
     }
 
     private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {

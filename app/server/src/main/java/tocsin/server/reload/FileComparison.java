@@ -14,8 +14,8 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.FileDifference;
-import tocsin.server.explain.RuleName;
 import tocsin.server.explain.RuleVersions;
+import tocsin.server.rulenames.RuleName;
 import tocsin.yaml.Problems;
 
 import java.io.CharConversionException;

@@ -8,8 +8,8 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.explain.LoadFailures;
 import tocsin.server.explain.LoadFailures.Failure;
 import tocsin.server.explain.LoadFailures.MissingRule;
-import tocsin.server.explain.RuleName;
 import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.rulenames.RuleName;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -86,9 +86,7 @@ public final class LoadRecorder {
                             "%s is quarantined, so %s: %s"
                                     .formatted(
                                             each.file(),
-                                            each.lastGoodRuns()
-                                                    ? "its last valid version is in force"
-                                                    : "none of its rules run",
+                                            each.inForce().text(),
                                             errors(each.reason(), file)),
                             missing(file));
                 })

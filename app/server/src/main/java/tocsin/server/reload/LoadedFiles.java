@@ -5,9 +5,9 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.FileDifference;
-import tocsin.server.explain.RuleName;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.rulenames.RuleName;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamDocument;
 

@@ -2,6 +2,7 @@ package tocsin.server.reload;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.RuleFiles.FileRead;
@@ -11,7 +12,9 @@ import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.api.tocsin.RuleStatusService.InForce;
 import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
+import tocsin.server.rulenames.SkippedGroups;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 
@@ -19,21 +22,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Keeps the last valid version of each rule file in the data directory, and uses it while the file
-/// has errors.
+/// has errors. Without `evaluation.quarantine`, that applies only to later YAML documents, whose
+/// errors cannot fail a load.
 final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
     private final LastValidFiles lastValid;
 
     private final InstantSource clock;
-    private final Map<String, Instant> since = new HashMap<>();
+
     private volatile List<Quarantined> quarantined = List.of();
 
     Quarantine(Path folder, InstantSource clock) {
@@ -42,17 +44,43 @@ final class Quarantine {
         this.clock = clock;
     }
 
-    /// Returns the groups to run. Only an invalid glob fails the load.
-    List<RuleGroupSpec> read(List<String> globs, ExpressionSyntax syntax, Problems problems) {
+    /// Returns the groups to run.
+    ///
+    /// @param wholeFiles whether an invalid file is set aside too, and does not fail the load
+    List<RuleGroupSpec> read(
+            List<String> globs, ExpressionSyntax syntax, boolean wholeFiles, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         var bad = new ArrayList<Quarantined>();
-        for (FileRead read : RuleFiles.readEach(RuleFiles.find(globs, problems), syntax)) {
+        for (Path file : RuleFiles.find(globs, problems)) {
+            var recovered = new ArrayList<Problem>();
+            FileRead read = RuleFiles.readOne(file, syntax, recovered::add);
             if (read.problems().isEmpty()) {
-                since.remove(read.file().toString());
-                lastValid.write(absoluteName(read), read.text());
+                List<RuleGroupSpec> kept =
+                        recovered.isEmpty() ? List.of() : skippedGroups(read, syntax);
                 groups.addAll(read.groups());
+                groups.addAll(kept);
+                if (kept.isEmpty() && (wholeFiles || read.text().contains("\n---"))) {
+                    lastValid.write(absoluteName(file), read.text());
+                }
+                if (!recovered.isEmpty()) {
+                    bad.add(
+                            report(
+                                    file,
+                                    kept.isEmpty()
+                                            ? InForce.VALID_PART
+                                            : InForce.VALID_PART_AND_LAST_VALID,
+                                    recovered));
+                }
+            } else if (wholeFiles) {
+                Optional<List<RuleGroupSpec>> kept = lastValidGroups(file, syntax);
+                kept.ifPresent(groups::addAll);
+                bad.add(
+                        report(
+                                file,
+                                kept.isEmpty() ? InForce.NOTHING : InForce.LAST_VALID,
+                                read.problems()));
             } else {
-                groups.addAll(lastGood(read, syntax, bad));
+                read.problems().forEach(problems::add);
             }
         }
         quarantined = List.copyOf(bad);
@@ -63,43 +91,53 @@ final class Quarantine {
         return quarantined;
     }
 
-    /// Forgets the quarantined files, after quarantine was turned off.
-    void release() {
-        since.clear();
-        quarantined = List.of();
+    /// The value of the metric. Alerts watch it, so it leaves out files that have only an error in
+    /// a document which never ran: releases up to 0.4.0 took those for valid.
+    int alarming() {
+        return (int)
+                quarantined.stream().filter(each -> each.inForce() != InForce.VALID_PART).count();
     }
 
-    private static String absoluteName(FileRead read) {
-        return read.file().toAbsolutePath().normalize().toString();
+    private static String absoluteName(Path file) {
+        return file.toAbsolutePath().normalize().toString();
     }
 
-    private List<RuleGroupSpec> lastGood(
-            FileRead read, ExpressionSyntax syntax, List<Quarantined> into) {
-        String name = read.file().toString();
-        String reason =
-                read.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
-        List<RuleGroupSpec> groups = List.of();
-        boolean found = false;
-        Optional<String> text = lastValid.read(absoluteName(read));
-        if (text.isPresent()) {
-            var problems = new Problems();
-            try (var _ = RequestMemory.uncharged()) {
-                groups =
-                        RuleFile.read(
-                                name,
-                                RuleVariables.expand(name, text.get(), problems),
-                                syntax,
-                                problems);
-            }
-            found = problems.isEmpty();
+    private List<RuleGroupSpec> skippedGroups(FileRead read, ExpressionSyntax syntax) {
+        return SkippedGroups.among(
+                lastValidGroups(read.file(), syntax).orElse(List.of()), read.text(), read.groups());
+    }
+
+    private Optional<List<RuleGroupSpec>> lastValidGroups(Path file, ExpressionSyntax syntax) {
+        var problems = new Problems();
+        try (var _ = RequestMemory.uncharged()) {
+            return lastValid
+                    .read(absoluteName(file))
+                    .map(text ->
+                            RuleVariables.readRules(
+                                    file.toString(),
+                                    text,
+                                    syntax,
+                                    RuleFile.Unknown.REFUSED,
+                                    problems))
+                    .filter(_ -> problems.isEmpty());
         }
-        Instant at = since.computeIfAbsent(name, _ -> clock.instant());
-        into.add(new Quarantined(name, at, found, reason));
-        LOG.atError()
+    }
+
+    private Quarantined report(Path file, InForce inForce, List<Problem> errors) {
+        String name = file.toString();
+        Instant since =
+                quarantined.stream()
+                        .filter(each -> each.file().equals(name))
+                        .map(Quarantined::since)
+                        .findFirst()
+                        .orElseGet(clock::instant);
+        String reason = errors.stream().map(Problem::toString).collect(Collectors.joining("\n"));
+        var entry = new Quarantined(name, since, inForce, reason);
+        LOG.atLevel(inForce == InForce.VALID_PART ? Level.WARN : Level.ERROR)
                 .addKeyValue("file", name)
-                .addKeyValue("lastGoodVersionRuns", found)
+                .addKeyValue("lastGoodVersionRuns", entry.lastGoodRuns())
                 .addKeyValue("err", reason)
-                .log("A rule file has errors and is quarantined");
-        return found ? groups : List.of();
+                .log("A rule file has errors; {}", inForce.text());
+        return entry;
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -26,6 +28,7 @@ class QuarantineTest {
 
     @TempDir private Path folder;
     private Quarantine quarantine;
+    private boolean wholeFiles = true;
 
     @BeforeEach
     void start() {
@@ -37,7 +40,9 @@ class QuarantineTest {
     }
 
     private List<String> groups() {
-        return quarantine.read(List.of(folder + "/*.yml"), SYNTAX, new Problems()).stream()
+        return quarantine
+                .read(List.of(folder + "/*.yml"), SYNTAX, wholeFiles, new Problems())
+                .stream()
                 .map(RuleGroupSpec::name)
                 .toList();
     }
@@ -69,5 +74,43 @@ class QuarantineTest {
         write("a.yml", "groups: [{name: '', rules: []}]");
         assertThat(groups()).isEmpty();
         assertThat(quarantine.quarantined().getFirst().lastGoodRuns()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMistakeInALaterDocumentStopsNoGroup(boolean quarantines) throws Exception {
+        wholeFiles = quarantines;
+        write("a.yml", GOOD.formatted("a") + "\n---\n" + GOOD.formatted("b"));
+        assertThat(groups()).containsExactly("a", "b");
+
+        write(
+                "a.yml",
+                GOOD.formatted("a")
+                        + "\n---\n"
+                        + GOOD.formatted("[b")
+                        + "\n---\n"
+                        + GOOD.formatted("c"));
+        assertThat(groups()).containsExactly("a", "c", "b");
+        start();
+        assertThat(groups()).as("after a restart").containsExactly("a", "c", "b");
+        assertThat(quarantine.alarming()).isOne();
+
+        write("a.yml", GOOD.formatted("a"));
+        assertThat(groups()).containsExactly("a");
+        assertThat(quarantine.quarantined()).isEmpty();
+    }
+
+    @Test
+    void aDocumentThatNeverRanIsReportedAndKeepsNoRenamedGroup() throws Exception {
+        wholeFiles = false;
+        String invalid = "\n---\ngroups: [{name: b, rules: [{alert: B, expr: 'sum('}]}]";
+        write("a.yml", GOOD.formatted("a") + invalid);
+        assertThat(groups()).containsExactly("a");
+
+        write("a.yml", GOOD.formatted("renamed") + invalid);
+        assertThat(groups()).containsExactly("renamed");
+        assertThat(quarantine.quarantined().getFirst().message())
+                .contains("only its valid part", "a.yml:3");
+        assertThat(quarantine.alarming()).isZero();
     }
 }

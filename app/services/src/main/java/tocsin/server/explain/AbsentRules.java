@@ -13,6 +13,7 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.rulenames.RuleName;
 
 import java.time.Instant;
 import java.util.HashSet;

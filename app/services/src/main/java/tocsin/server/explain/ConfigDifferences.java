@@ -14,6 +14,7 @@ import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.explain.path.Finding;
 import tocsin.server.explain.path.Stage;
 import tocsin.server.explain.path.Words;
+import tocsin.server.rulenames.RuleName;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package tocsin.server.explain;
 
 import tocsin.labels.Scope;
+import tocsin.server.rulenames.RuleName;
 
 import java.util.List;
 import java.util.Optional;

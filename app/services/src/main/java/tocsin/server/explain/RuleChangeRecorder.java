@@ -8,6 +8,7 @@ import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.server.rulenames.RuleName;
 
 import java.time.Instant;
 import java.time.InstantSource;

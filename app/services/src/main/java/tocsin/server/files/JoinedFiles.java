@@ -8,6 +8,7 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
@@ -26,7 +27,8 @@ public record JoinedFiles(
         ServerFiles server,
         PipelineConfig pipeline,
         OnCallConfig onCall,
-        List<RuleGroupSpec> teamRules) {
+        List<RuleGroupSpec> teamRules,
+        List<String> teamWarnings) {
     private record Accepted(List<TeamDocument> documents) implements TeamSource {
         @Override
         public Optional<Path> lastValidFolder() {
@@ -46,11 +48,13 @@ public record JoinedFiles(
                         syntax,
                         InstantSource.system());
         var accepted = new ArrayList<TeamDocument>();
+        var warnings = new ArrayList<String>();
         var errors = new ArrayList<String>();
         teams.add(new Accepted(accepted));
         for (TeamDocument document : files.teamFiles()) {
-            teams.check(teams.compile(document))
-                    .ifPresentOrElse(errors::add, () -> accepted.add(document));
+            CompiledDocument compiled = teams.compile(document);
+            warnings.addAll(compiled.recovered());
+            teams.check(compiled).ifPresentOrElse(errors::add, () -> accepted.add(document));
         }
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", errors));
@@ -63,7 +67,8 @@ public record JoinedFiles(
                 files,
                 pipeline.with(onCall.addTeamPolicies(pipeline.outbox())),
                 onCall,
-                added.groups());
+                added.groups(),
+                warnings);
     }
 
     /// The groups of the server and of its teams.

@@ -10,6 +10,7 @@ import tocsin.oncall.internal.WithOnCall;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.rulenames.SkippedGroups;
 import tocsin.yaml.Problems;
 
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /// A parsed document: its rule groups or its routing, or else its errors.
 ///
 /// @param errors one line for each; empty if it is valid
+/// @param recovered the errors of the YAML documents that were skipped
 /// @param bytes the size of its text
 public record CompiledDocument(
         TeamDocument document,
@@ -29,6 +31,7 @@ public record CompiledDocument(
         Optional<RoutingFragment> routing,
         OnCallConfig onCall,
         String errors,
+        List<String> recovered,
         long bytes) {
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
 
@@ -55,6 +58,7 @@ public record CompiledDocument(
                             routing.value(),
                             routing.onCall(),
                             "",
+                            problems.recovered().stream().map(String::valueOf).toList(),
                             document.bytes())
                     : invalid(document, problems.report().strip());
         } catch (RejectedExecutionException e) {
@@ -64,7 +68,7 @@ public record CompiledDocument(
 
     private static CompiledDocument invalid(TeamDocument document, String errors) {
         return new CompiledDocument(
-                document, List.of(), Optional.empty(), OnCallConfig.NONE, errors, 0);
+                document, List.of(), Optional.empty(), OnCallConfig.NONE, errors, List.of(), 0);
     }
 
     private static List<RuleGroupSpec> groups(
@@ -127,6 +131,12 @@ public record CompiledDocument(
     /// Whether it has no errors.
     public boolean isValid() {
         return errors.isEmpty();
+    }
+
+    /// Whether a group of an earlier version would stop because of an error in this one.
+    boolean skipsGroupsOf(CompiledDocument earlier) {
+        return !recovered.isEmpty()
+                && !SkippedGroups.among(earlier.groups, document.text(), groups).isEmpty();
     }
 
     /// The number of rules.

@@ -340,14 +340,20 @@ public final class TeamConfigs {
             if (previous == null || !previous.document().equals(document)) {
                 files.ifPresent(kept -> kept.write(document.id(), document.text()));
             }
-            warnOfVariables(compiled);
+            warn(compiled);
         } else {
             reject(document, source.describe(document, reason));
         }
     }
 
     /// Rejecting the document would stop its other rules.
-    private static void warnOfVariables(CompiledDocument compiled) {
+    private static void warn(CompiledDocument compiled) {
+        for (String error : compiled.recovered()) {
+            LOG.atWarn()
+                    .addKeyValue("document", compiled.document().id())
+                    .addKeyValue("err", error)
+                    .log("Part of a team's rule file is skipped");
+        }
         RuleVariables.unexpanded(compiled.groups())
                 .ifPresent(warning ->
                         LOG.atWarn()
@@ -362,6 +368,9 @@ public final class TeamConfigs {
         }
         Optional<CompiledDocument> previous =
                 Optional.ofNullable(running.get(document.document().id()));
+        if (previous.isPresent() && document.skipsGroupsOf(previous.get())) {
+            return Optional.of(String.join("\n", document.recovered()));
+        }
         return ledger.conflict(document)
                 .or(() ->
                         limited

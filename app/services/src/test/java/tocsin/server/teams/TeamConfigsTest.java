@@ -272,4 +272,25 @@ class TeamConfigsTest {
                 .singleElement()
                 .matches(each -> each.reason().contains("aws_role"));
     }
+
+    private static TeamDocument twoDocuments(String second) {
+        String group = "groups: [{name: g, rules: [{alert: A, expr: '%s'}]}]";
+        return TeamDocument.of(
+                "a",
+                Kind.RULE_FILE,
+                "a",
+                Optional.of(Scope.of("team", "a")),
+                group.formatted("x") + "\n---\n" + group.formatted(second));
+    }
+
+    @Test
+    void anInvalidLaterDocumentIsSkippedUnlessThatStopsAGroup() {
+        TeamConfigs configs = start(0);
+        assertThat(running(configs, twoDocuments("sum("))).containsExactly("x");
+        assertThat(configs.inForce().rejections()).isEmpty();
+
+        assertThat(running(configs, twoDocuments("y"))).containsExactly("x", "y");
+        assertThat(running(configs, twoDocuments("sum("))).containsExactly("x", "y");
+        assertThat(configs.inForce().rejections().getFirst().reason()).startsWith("a:3: ");
+    }
 }

@@ -4,11 +4,17 @@ import tocsin.server.cli.output.TerminalStream;
 
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.List;
 
 /// The standard streams of a subcommand. Printed text has its control characters escaped.
 public record Streams(InputStream in, PrintStream out, PrintStream err) {
     public Streams {
         out = new TerminalStream(out);
         err = new TerminalStream(err);
+    }
+
+    /// Prints each warning on a line of the standard error.
+    public void warn(List<?> warnings) {
+        warnings.forEach(warning -> err.print("WARNING: " + warning + "\n"));
     }
 }

@@ -180,6 +180,7 @@ public final class CheckConfig implements Callable<Integer> {
 
     private List<String> warnings(JoinedFiles all) {
         var warnings = new ArrayList<>(all.server().warnings());
+        warnings.addAll(all.teamWarnings());
         all.deadEnds().forEach(each -> warnings.add(each.text()));
         warnings.addAll(all.unmatchedPatterns(rules));
         return warnings;
@@ -201,7 +202,7 @@ public final class CheckConfig implements Callable<Integer> {
 
     /// Prints warnings, and returns whether the file still passes.
     private boolean warn(Path file, List<String> warnings) {
-        warnings.forEach(warning -> globals.streams().err().println("WARNING: " + warning));
+        globals.streams().warn(warnings);
         return !strict
                 || warnings.isEmpty()
                 || failed(file, warnings.size() + " warning(s), and --strict is set");

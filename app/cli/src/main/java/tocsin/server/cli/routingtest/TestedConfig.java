@@ -28,7 +28,7 @@ public final class TestedConfig {
     /// Reads the files.
     ///
     /// @throws CommandException if one is invalid or missing
-    public TestedConfig(TestFile file, String features, ParserOptions parser) {
+    public TestedConfig(TestFile file, String features, ParserOptions parser, Problems problems) {
         this.file = file;
         RuleTestFile tests = file.tests();
         Optional<Path> routing = tests.alertmanagerConfig().map(tests.file()::resolveSibling);
@@ -37,6 +37,7 @@ public final class TestedConfig {
             throw new CommandException(
                     tests.file() + ": routing is asserted, and alertmanager_config is missing");
         }
+        var ofServer = new Problems();
         this.server =
                 routing.filter(_ -> file.tocsinConfig().isPresent())
                         .map(path ->
@@ -47,7 +48,8 @@ public final class TestedConfig {
                                         file.tocsinConfig(),
                                         List.of(),
                                         parser,
-                                        new Problems()));
+                                        ofServer));
+        ofServer.recovered().forEach(problems::recover);
         this.routingOnly =
                 routing.filter(_ -> file.tocsinConfig().isEmpty())
                         .map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline());

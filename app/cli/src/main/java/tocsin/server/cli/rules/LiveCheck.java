@@ -73,11 +73,13 @@ final class LiveCheck {
     ///
     /// @param rules those in PromQL
     /// @param unparsed the groups in other languages
+    /// @param recovered the number of errors that were printed as warnings
     record Source(
             String name,
             String text,
             List<RuleSpec> rules,
-            Map<RuleGroupSpec, QueryLanguage> unparsed) {
+            Map<RuleGroupSpec, QueryLanguage> unparsed,
+            int recovered) {
         List<RuleSpec> all() {
             return Stream.concat(
                             rules.stream(),
@@ -106,6 +108,7 @@ final class LiveCheck {
         Output output = globals.format();
         List<Located> found = find(globals, sources, checker(globals, rules));
         int errors = (int) found.stream().filter(each -> each.finding().isError()).count();
+        int recovered = sources.stream().mapToInt(Source::recovered).sum();
         if (globals.wantsJson()) {
             output.json(json(found));
         } else {
@@ -127,7 +130,10 @@ final class LiveCheck {
                                                     ? ""
                                                     : " against live data",
                                             count(errors, "error"),
-                                            count(found.size() - errors, "warning")));
+                                            count(found.size() - errors + recovered, "warning")));
+        }
+        if (strict && recovered > 0) {
+            return true;
         }
         return found.stream()
                 .map(Located::finding)

@@ -382,6 +382,7 @@ public final class Replay implements Callable<Integer> {
                                 path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()),
                         schedules(),
                         List.of())
+                .withWarnings(problems)
                 .withSources(
                         tocsinConfig
                                 .map(path -> PerSource.read(path, ConfigFiles.text(path)))

@@ -79,13 +79,7 @@ public record RuleCheck(
     Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
         var problems = new Problems();
         var syntax = RuleSyntax.forAnyStorage(Features.parser(features), language);
-        List<RuleGroupSpec> groups =
-                RuleFile.read(
-                        name,
-                        RuleVariables.expand(name, text, problems),
-                        syntax,
-                        unknown,
-                        problems);
+        List<RuleGroupSpec> groups = RuleVariables.readRules(name, text, syntax, unknown, problems);
         problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
             failed(problems.all().stream().map(Problems.Problem::toString).toList());
@@ -105,7 +99,8 @@ public record RuleCheck(
                                 .filter(group -> languageOf(group) == QueryLanguage.PROMQL)
                                 .flatMap(group -> group.rules().stream())
                                 .toList(),
-                        unparsed));
+                        unparsed,
+                        problems.recovered().size()));
         List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
         if (!twice.isEmpty()) {
             failed(List.of(output(twice)));

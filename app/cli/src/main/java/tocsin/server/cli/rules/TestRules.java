@@ -88,13 +88,22 @@ public final class TestRules implements Callable<Integer> {
         List<RuleGroupSpec> groups;
         TestedConfig config;
         try {
-            var read = new TestFile(file, ConfigFiles.text(file), problems);
+            // A test that expects the text of a variable passes with and without the expansion.
+            TestFile read =
+                    RuleVariables.read(
+                            file.toString(),
+                            ConfigFiles.text(file),
+                            (text, found) -> new TestFile(file, text, found),
+                            problems);
             tests = read.tests();
-            config = new TestedConfig(read, globals.features, Features.parser(globals.features));
+            config =
+                    new TestedConfig(
+                            read, globals.features, Features.parser(globals.features), problems);
             groups = config.groups(groups(tests, problems));
         } catch (CommandException e) {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
         }
+        globals.streams().warn(problems.recovered().stream().distinct().toList());
         if (!problems.isEmpty()) {
             List<String> output = problems.all().stream().map(Object::toString).toList();
             return whole(file, output, report);
@@ -172,10 +181,9 @@ public final class TestRules implements Callable<Integer> {
             }
             for (Path file : found) {
                 groups.addAll(
-                        RuleFile.read(
+                        RuleVariables.readRules(
                                 file.toString(),
-                                RuleVariables.expand(
-                                        file.toString(), ConfigFiles.text(file), problems),
+                                ConfigFiles.text(file),
                                 RuleSyntax.of(Features.parser(globals.features)),
                                 ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                                 problems));

@@ -127,9 +127,11 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         var problems = new Problems();
         var rules = new ArrayList<BackfillRule>();
         for (Path file : files) {
-            String text = RuleVariables.expand(file.toString(), ConfigFiles.text(file), problems);
+            String text = ConfigFiles.text(file);
             var syntax = RuleSyntax.of(Features.parser(globals.features));
-            for (var group : RuleFile.read(file.toString(), text, syntax, problems)) {
+            for (var group :
+                    RuleVariables.readRules(
+                            file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems)) {
                 Duration every = group.interval().orElse(standard);
                 for (RuleSpec rule : group.rules()) {
                     switch (rule) {
@@ -150,6 +152,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         if (!problems.isEmpty()) {
             throw new CommandException(problems.report().strip());
         }
+        globals.streams().warn(problems.recovered());
         return rules;
     }
 

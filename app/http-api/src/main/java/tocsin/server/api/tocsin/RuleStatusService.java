@@ -23,18 +23,35 @@ public interface RuleStatusService {
     /// A rule file with errors.
     ///
     /// @param since when they were first found
-    /// @param lastGoodRuns whether its last valid version is still evaluated
     /// @param reason one line for each problem
-    record Quarantined(String file, Instant since, boolean lastGoodRuns, String reason) {
+    record Quarantined(String file, Instant since, InForce inForce, String reason) {
+        /// Whether rules of its last valid version are still evaluated.
+        public boolean lastGoodRuns() {
+            return inForce == InForce.LAST_VALID || inForce == InForce.VALID_PART_AND_LAST_VALID;
+        }
+
         /// The same as a sentence.
         public String message() {
-            return file
-                    + " has errors since "
-                    + since
-                    + (lastGoodRuns
-                            ? "; its last good version runs: "
-                            : "; none of its rules run: ")
-                    + reason;
+            return file + " has errors since " + since + "; " + inForce.text() + ": " + reason;
+        }
+    }
+
+    /// What is evaluated of a rule file with errors.
+    enum InForce {
+        NOTHING,
+        LAST_VALID,
+        VALID_PART,
+        VALID_PART_AND_LAST_VALID;
+
+        /// The same as a clause.
+        public String text() {
+            return switch (this) {
+                case NOTHING -> "none of its rules run";
+                case LAST_VALID -> "its last valid version is in force";
+                case VALID_PART -> "only its valid part is in force";
+                case VALID_PART_AND_LAST_VALID ->
+                        "its valid part is in force, with the last valid version of the rest";
+            };
         }
     }
 }

@@ -238,7 +238,8 @@ class EvaluationsPageTest {
         web();
         rules.cycles.add(List.of("a.yml;a", "b.yml;b"));
         rules.quarantined.add(
-                new RuleStatusService.Quarantined("bad.yml", NOW, true, "bad.yml:1: no"));
+                new RuleStatusService.Quarantined(
+                        "bad.yml", NOW, RuleStatusService.InForce.LAST_VALID, "bad.yml:1: no"));
         assertThat(get("/rules/ledger").body())
                 .contains("a.yml;a → b.yml;b", "bad.yml has errors since");
         assertThat(get("/rules").body()).contains("bad.yml has errors since", "rules/ledger");

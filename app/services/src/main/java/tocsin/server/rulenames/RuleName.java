@@ -1,4 +1,4 @@
-package tocsin.server.explain;
+package tocsin.server.rulenames;
 
 import tocsin.labels.Labels;
 import tocsin.rules.RuleSpec;
@@ -21,15 +21,18 @@ public record RuleName(String name, boolean isAlert) {
 
     /// Finds the names of rules, even in a text that is no valid YAML.
     public static Stream<RuleName> in(String text) {
+        return occurrences(text).distinct();
+    }
+
+    static Stream<RuleName> occurrences(String text) {
         return RULE.matcher(COMMENT.matcher(text).replaceAll(""))
                 .results()
                 .map(found -> new RuleName(found.group(2).strip(), found.group(1).equals("alert")))
-                .filter(rule -> !rule.name().isEmpty())
-                .distinct();
+                .filter(rule -> !rule.name().isEmpty());
     }
 
     /// The label that has the name in the rule's results.
-    String label() {
+    public String label() {
         return isAlert ? Labels.ALERT_NAME : Labels.METRIC_NAME;
     }
 }
