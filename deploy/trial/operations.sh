@@ -14,7 +14,7 @@ add_silence() { # pod
     "startsAt": "'"$(date -u +%FT%TZ)"'", "endsAt": "'"$(date -u -d '1 hour' +%FT%TZ)"'", "createdBy": "trial", "comment": "kept"}'
 }
 
-renaming() { deploy tocsin 2>&1 | grep -o 'Set fullnameOverride=.*'; }
+renaming() { deploy tocsin --reuse-values --set fullnameOverride=other && inside helm get notes tocsin --namespace trial | grep -o 'Set fullnameOverride=.*'; }
 
 values() {
   echo "== another name, emptyDir, a NodePort and a template"
@@ -33,6 +33,7 @@ values() {
   send_alert pager-0 After '"namespace": "shop"'
   expect_pages "it repeats no page" "/templated firing After shop"
   eventually "an upgrade cannot rename the members" "Set fullnameOverride=pager" renaming
+  eventually "they keep their name" statefulset.apps/pager kube get statefulset -o name
 }
 
 mistakes() {

@@ -2,6 +2,9 @@
 #   remote write  http://RELEASE-web:9093/api/v1/write
 #   OTLP          http://RELEASE-web:9093/api/v1/otlp/v1/metrics
 
+# Fail, and do not only warn, if a value is unknown or has no effect.
+strictValues: false
+
 # Three members tolerate the loss of one.
 replicas: 3
 # How long a rollout waits after each pod is ready. Default: 0, or 30 with storage.emptyDir.
@@ -9,7 +12,7 @@ minReadySeconds: null
 
 # Replaces the release's name in the names of objects. It cannot change after the install.
 fullnameOverride: ""
-# `helm template` and Argo CD need this with fullnameOverride. It confirms that the release has no members under another name.
+# `helm template` and Argo CD ignore fullnameOverride without this. It confirms that the release has no members under another name.
 fullnameConfirmed: false
 
 image:

@@ -1,25 +1,3 @@
-{{/* The name of the StatefulSet, and the prefix of the other objects. */}}
-{{- define "tocsin.name" -}}
-{{ .Values.fullnameOverride | default .Release.Name }}
-{{- end }}
-
-{{/* Volumes are found by name. Charts up to 0.4.0 ignored fullnameOverride, so it may be in the values of an install by accident. */}}
-{{- define "tocsin.refuseRenaming" -}}
-{{- $name := include "tocsin.name" . }}
-{{- if and (ne $name .Release.Name) (not .Values.fullnameConfirmed) (not (include "tocsin.seesCluster" .)) }}
-  {{- fail (printf "the chart cannot see what is installed, and charts up to 0.4.0 ignored fullnameOverride. If the StatefulSet %s exists, remove fullnameOverride, or its members will be replaced by ones with empty volumes. Otherwise set fullnameConfirmed=true" .Release.Name) }}
-{{- end }}
-{{- if and .Release.IsUpgrade (not (lookup "apps/v1" "StatefulSet" .Release.Namespace $name)) }}
-  {{- /* The Services remain while a StatefulSet is replaced to grow its volumes. The headless one has its name. */}}
-  {{- $selector := include "tocsin.selector" . | fromYaml }}
-  {{- range (lookup "v1" "Service" .Release.Namespace "").items }}
-    {{- if and (deepEqual .spec.selector $selector) (eq (toString .spec.clusterIP) "None") (ne .metadata.name $name) (eq (dig "annotations" "meta.helm.sh/release-name" "" .metadata) $.Release.Name) }}
-      {{- fail (printf "this upgrade would rename the StatefulSet %s to %s, whose members would start with empty volumes. Set fullnameOverride=%s" .metadata.name $name .metadata.name) }}
-    {{- end }}
-  {{- end }}
-{{- end }}
-{{- end }}
-
 {{/* `helm template` does not know the cluster's kinds, and Argo CD cannot list anything. Both render every upgrade as an install. */}}
 {{- define "tocsin.seesCluster" -}}
 {{- if and (.Capabilities.APIVersions.Has "apps/v1/StatefulSet") (lookup "v1" "Secret" .Release.Namespace "") }}true{{ end }}
@@ -72,7 +50,7 @@ securityContext:
 
 {{/* The data volume's emptyDir as JSON, or nothing if members have claims. */}}
 {{- define "tocsin.emptyDir" -}}
-{{- $value := .Values.storage.emptyDir }}
+{{- $value := get (include "tocsin.accepted" . | fromJson) "storage.emptyDir" }}
 {{- if kindIs "map" $value }}{{ toJson $value }}{{ else if $value }}{}{{ end }}
 {{- end }}
 

@@ -19,11 +19,11 @@ A line for each value that the chart does not read. The schema cannot reject the
   "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" "ruleSelector" "ruleNamespaceSelector"
   "enforcedNamespaceLabel" "excludedFromEnforcement" "alertmanagerConfigSelector" "alertmanagerConfigNamespaceSelector"
   "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration"
-  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" }}
+  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" "strictValues" }}
 {{- $unknown := list }}
 {{- range $key, $value := .Values }}
   {{- if hasKey $known $key }}
-    {{- range $field, $_ := $value }}
+    {{- range $field, $_ := kindIs "map" $value | ternary $value dict }}
       {{- if not (has $field (get $known $key)) }}{{ $unknown = append $unknown (printf "%s.%s" $key $field) }}{{ end }}
     {{- end }}
   {{- else if not (has $key $others) }}{{ $unknown = append $unknown $key }}

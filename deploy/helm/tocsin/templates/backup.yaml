@@ -1,10 +1,6 @@
-{{- if (.Values.backup).enabled }}
-{{- $backup := .Values.backup }}
+{{- $backup := (include "tocsin.accepted" . | fromJson).backup }}
+{{- if ($backup).enabled }}
 {{- $name := include "tocsin.name" . }}
-{{- if include "tocsin.imageBefore050" . }}{{ fail "backup needs an image of 0.5.0 or later" }}{{ end }}
-{{- if and (pick (.Values.webConfig | default dict) "basic_auth_users" "bearer_tokens" "oidc") (not $backup.httpConfigSecret) }}
-  {{- fail "webConfig requires authentication, so backup.httpConfigSecret must name a Secret with an admin's credentials" }}
-{{- end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -14,8 +14,9 @@ stringData:
   alertmanager.yml: |
     {{- $alertmanager := deepCopy (.Values.alertmanager | default dict) }}
     {{- if eq $grouping "default" "installed" }}{{ $_ := set $alertmanager.route "group_by" (list "alertname") }}{{ end }}
-    {{- range $name, $text := .Values.templates }}
-      {{- if $text }}{{ $_ := set $alertmanager "templates" (append ($alertmanager.templates | default list) (print "/etc/tocsin/" $name) | uniq) }}{{ end }}
+    {{- $templates := (include "tocsin.accepted" . | fromJson).templates }}
+    {{- range $name, $text := $templates }}
+      {{- $_ := set $alertmanager "templates" (append ($alertmanager.templates | default list) (print "/etc/tocsin/" $name) | uniq) }}
     {{- end }}
     {{- toYaml $alertmanager | nindent 4 }}
   tocsin.yml: |
@@ -25,13 +26,8 @@ stringData:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   {{- /* In one object with the receivers that use them, so that both change at once. */}}
-  {{- range $name, $text := .Values.templates }}
-  {{- if or (has $name (list "alertmanager.yml" "tocsin.yml" "web.yml")) (not (regexMatch "^[\\w-][\\w.-]*$" $name)) }}
-    {{- fail (printf "templates: %q cannot be the name of a template file; use one such as slack.tmpl" $name) }}
-  {{- end }}
-  {{- with $text }}
-  {{ quote $name }}: {{ quote . }}
-  {{- end }}
+  {{- range $name, $text := $templates }}
+  {{ quote $name }}: {{ quote $text }}
   {{- end }}
 ---
 apiVersion: v1

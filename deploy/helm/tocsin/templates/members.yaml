@@ -1,3 +1,4 @@
+{{- $accepted := include "tocsin.accepted" . | fromJson }}
 {{- $flags := join " " .Values.extraArgs }}
 {{- $meshSecret := include "tocsin.meshSecret" . }}
 {{- $syncs := include "tocsin.syncs" . }}
@@ -7,10 +8,9 @@
 {{- $probePort := ternary "probes" "http" $secured }}
 {{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
 {{- $emptyDir := include "tocsin.emptyDir" . }}
-{{- include "tocsin.refuseRenaming" . }}
 {{- /* Also here, because `helm template` does not print the notes. */}}
 {{- include "tocsin.groupingWarning" . }}
-{{- include "tocsin.unknownValues" . }}
+{{- include "tocsin.valueWarnings" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -20,8 +20,8 @@ metadata:
 spec:
   serviceName: {{ include "tocsin.name" . }}
   replicas: {{ .Values.replicas }}
-  {{- if not (kindIs "invalid" .Values.minReadySeconds) }}
-  minReadySeconds: {{ int .Values.minReadySeconds }}
+  {{- if hasKey $accepted "minReadySeconds" }}
+  minReadySeconds: {{ int $accepted.minReadySeconds }}
   {{- else if $emptyDir }}
   # A new pod must copy the state before the next one loses it.
   minReadySeconds: 30
@@ -92,7 +92,7 @@ spec:
             - --kubernetes.directory=/run/kubernetes-routes
             {{- end }}
             - --config.auto-reload-interval={{ .Values.reloadInterval }}
-            {{- if not (or (eq (toString .Values.keepLastValidConfig) "false") (include "tocsin.imageBefore050" .) (contains "config.keep-last-valid" $flags)) }}
+            {{- if not (or (eq (toString $accepted.keepLastValidConfig) "false") (include "tocsin.imageBefore050" .) (contains "config.keep-last-valid" $flags)) }}
             - --config.keep-last-valid
             {{- end }}
             - --storage.path=/data

@@ -20,7 +20,7 @@ spec:
       {{- with .Values.networkPolicy.from }}
       from:
         {{- toYaml . | nindent 8 }}
-        {{- if ($.Values.backup).enabled }}
+        {{- if ((include "tocsin.accepted" $ | fromJson).backup).enabled }}
         - podSelector:
             matchLabels:
               {{- include "tocsin.backupSelector" $ | nindent 14 }}

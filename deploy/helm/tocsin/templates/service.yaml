@@ -1,4 +1,4 @@
-{{- $service := .Values.service | default dict -}}
+{{- $service := (include "tocsin.accepted" . | fromJson).service | default dict -}}
 # Resolves to every member, for peer discovery and scraping.
 apiVersion: v1
 kind: Service
@@ -34,8 +34,6 @@ metadata:
 spec:
   {{- if has $service.type (list "NodePort" "LoadBalancer") }}
   type: {{ $service.type }}
-  {{- else if $service.nodePort }}
-    {{- fail "service.nodePort needs service.type NodePort or LoadBalancer" }}
   {{- end }}
   {{- with $service.loadBalancerSourceRanges }}
   loadBalancerSourceRanges: {{ toJson . }}

@@ -192,15 +192,43 @@ class ChartOperationsTest {
             value = {
                 "templates: {tocsin.yml: a}|name of a template",
                 "templates: {a/b.tmpl: a}|name of a template",
-                "service: {type: Nodeport}|type",
+                "templates: [a.tmpl]|mapping from file names",
+                "templates: {a.tmpl: [a]}|must be a string",
+                "service: ClusterIP|must be a mapping",
+                "service: {type: Nodeport}|service.type must be",
+                "service: {type: NodePort, nodePort: 70000}|port number",
+                "service: {type: LoadBalancer, loadBalancerSourceRanges: 10.0.0.0/8}|list of",
+                "service: {loadBalancerSourceRanges: [10.0.0.0/8]}|needs service.type",
+                "minReadySeconds: 10s|number of seconds",
+                "storage: {emptyDir: 'no'}|storage.emptyDir",
+                "backup: true|must be a mapping",
+                "replicaCount: 2|is unknown",
                 "service: {nodePort: 30903}|needs service.type",
                 "fullnameOverride: My_Pager|fullnameOverride",
                 "fullnameOverride: pager|empty volumes",
-                "backup: {enabled: true, keep: 0}|keep",
-                "{backup: {enabled: true}, webConfig: {basic_auth_users: {a: b}}}|httpConfigSecret"
+                "backup: {enabled: true, keep: 0}|backup.keep"
             })
-    void aMistakeIsNamed(String values, String message) {
-        assertThatThrownBy(() -> render(values)).hasMessageContaining(message);
+    void anUnusableValueIsNamedAndFailsOnlyAStrictRendering(String values, String message)
+            throws IOException {
+        String manifest = text(CHART, "tocsin", file(values));
+
+        assertThat(manifest.lines())
+                .anyMatch(line -> line.startsWith("# WARNING") && line.contains(message));
+        assertThat(objects(manifest)).isEqualTo(render("strictValues: true"));
+        assertThatThrownBy(() -> render(values + "\nstrictValues: true"))
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "webConfig: {basic_auth_users: {a: b}}, httpConfigSecret",
+        "image: {tag: 0.4.0}, needs an image"
+    })
+    void aBackupThatCannotWorkIsLeftOutWithAWarning(String values, String message)
+            throws IOException {
+        assertThat(text(CHART, "tocsin", file(values + "\nbackup: {enabled: true}")))
+                .contains(message)
+                .doesNotContain("CronJob");
     }
 
     @Test
