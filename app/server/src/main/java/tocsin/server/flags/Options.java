@@ -20,6 +20,7 @@ import java.util.SequencedMap;
 ///
 /// @param configFile `alertmanager.yml`
 /// @param tocsinConfig `tocsin.yml`, if given
+/// @param tocsinConfigOptional whether that file may be missing
 /// @param reloadInterval how often to check the files for changes; zero for never
 /// @param keepLastValid whether to start from a saved copy if the files are invalid
 /// @param rules rule file globs, in addition to those in `tocsin.yml`
@@ -30,6 +31,7 @@ import java.util.SequencedMap;
 public record Options(
         Path configFile,
         Optional<Path> tocsinConfig,
+        boolean tocsinConfigOptional,
         Duration reloadInterval,
         boolean keepLastValid,
         List<String> rules,

@@ -37,6 +37,12 @@ public class ServerFlags {
     String tocsinConfig = "";
 
     @Option(
+            names = "--tocsin.config.optional",
+            negatable = true,
+            description = "Use the defaults while the file of --tocsin.config does not exist.")
+    boolean tocsinConfigOptional;
+
+    @Option(
             names = "--rules",
             paramLabel = "GLOB",
             description = "Rule files to evaluate. May be repeated.")
@@ -162,9 +168,13 @@ public class ServerFlags {
         if (configFile.isEmpty()) {
             throw new IllegalArgumentException("tocsin: Options.ConfigFile is required");
         }
+        if (tocsinConfigOptional && tocsinConfig.isEmpty()) {
+            throw new IllegalArgumentException("--tocsin.config.optional needs --tocsin.config");
+        }
         return new Options(
                 Path.of(configFile),
                 path(tocsinConfig),
+                tocsinConfigOptional,
                 reloadInterval,
                 keepLastValid,
                 List.copyOf(rules),

@@ -13,6 +13,7 @@ import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.metering.internal.RequestMemory;
@@ -33,6 +34,7 @@ import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,6 +50,7 @@ public final class ConfigReader {
 
     private final Path file;
     private final Optional<Path> own;
+    private final boolean ownIsOptional;
     private final List<String> ruleGlobs;
     private final Options.Alerting alerting;
     private final ParserOptions syntax;
@@ -75,6 +78,7 @@ public final class ConfigReader {
             Options options, String externalUrl, Network network, ProcessMetrics metrics) {
         this.file = options.configFile();
         this.own = options.tocsinConfig();
+        this.ownIsOptional = options.tocsinConfigOptional();
         this.ruleGlobs = options.rules();
         this.globs = List.of();
         this.watches = !options.reloadInterval().isZero();
@@ -131,8 +135,7 @@ public final class ConfigReader {
         String written = versionOfMainFiles();
         versionRead = written + WatchedFiles.version(globs);
         String text = text(file);
-        OwnFile ownFile =
-                own.isPresent() ? OwnFile.read(own.get(), text(own.get()), problems) : OwnFile.NONE;
+        OwnFile ownFile = own.isPresent() ? ownFile(own.get(), problems) : OwnFile.NONE;
         TocsinFile.Read tocsin = ownFile.settings().with(this::flagged);
         List<String> globs = ownFile.ruleGlobs(ruleGlobs);
         ruleGlobsRead = globs;
@@ -172,11 +175,35 @@ public final class ConfigReader {
                 RuleEngineYaml.print(tocsin, globs),
                 files.teamFiles(),
                 files.perSource(),
-                own.map(path -> SourceTimeout.read(path, ownFile.text()))
+                ownFile.path()
+                        .map(path -> SourceTimeout.read(path, ownFile.text()))
                         .orElse(SourceTimeout.DEFAULT),
                 CatchUpWait.read(ownFile.text()),
                 ownFile.onCall(),
                 ownFile.text());
+    }
+
+    private OwnFile ownFile(Path path, Problems problems) throws StartException {
+        if (ownIsOptional && isAbsent(path)) {
+            LOG.atInfo()
+                    .addKeyValue("file", path)
+                    .log("The optional tocsin.yml does not exist; using the defaults");
+            return OwnFile.NONE;
+        }
+        return OwnFile.read(path, text(path), problems);
+    }
+
+    /// This is a search, so that the last valid configuration records that there was no such file.
+    private static boolean isAbsent(Path path) throws StartException {
+        try {
+            return FileSnapshot.matching(
+                            path.toString(),
+                            Path.of(""),
+                            () -> Files.notExists(path) ? List.of() : List.of(path))
+                    .isEmpty();
+        } catch (IOException e) {
+            throw new StartException("cannot read the configuration " + path + ": " + e, e);
+        }
     }
 
     /// Records that a configuration is being put in force, and applies its `destinations`.

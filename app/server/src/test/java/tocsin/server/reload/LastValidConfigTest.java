@@ -119,6 +119,23 @@ class LastValidConfigTest {
     }
 
     @Test
+    void anOptionalFileMayBeMissingAndAppliesOnceItIsValid() throws Exception {
+        Path own = root.resolve("later.yml");
+        String[] flags = {KEEP, "--tocsin.config=" + own, "--tocsin.config.optional"};
+        assertThatThrownBy(() -> site.tocsin("data", KEEP, "--tocsin.config=" + own))
+                .hasMessageContaining("no such file");
+        site.stop(site.tocsin("data", flags));
+
+        Files.writeString(own, "rule_file: ['*.rules']");
+        Endpoint api = site.tocsin("data", flags);
+        eventually(() -> assertThat(site.pages()).containsExactly("TocsinConfigInvalid firing"));
+
+        Files.writeString(own, "rule_files: ['*.rules']");
+        api.send("POST", "/-/reload", "");
+        eventually(() -> assertThat(api.get("/api/v1/rules")).contains("kept"));
+    }
+
+    @Test
     void withoutTheFlagOrAUsableCopyAMistakeEndsTheStart() throws Exception {
         site.stop(start(KEEP));
         write("alertmanager.yml", MISSPELT);

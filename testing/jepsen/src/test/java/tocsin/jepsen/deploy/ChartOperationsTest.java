@@ -240,6 +240,9 @@ class ChartOperationsTest {
                 .isEqualTo("v" + Version.ALERTMANAGER);
         var member = member(stack("operator.yaml"));
         assertThat(member.getImage()).isEqualTo("tocsin:" + Version.TOCSIN);
+        assertThat(member.getArgs())
+                .as("the routes' Secret may have no tocsin.yml")
+                .contains("--tocsin.config.optional");
         assertValidArguments(member);
     }
 
