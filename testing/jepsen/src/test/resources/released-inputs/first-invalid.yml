@@ -1,0 +1,6 @@
+groups: [
+---
+groups:
+  - name: first
+    rules:
+      - {alert: Down, expr: up == 0}

@@ -1,0 +1,9 @@
+groups:
+  - name: first
+    rules:
+      - {alert: Down, expr: up == 0}
+---
+groups:
+  - name: second
+    rules:
+      - {alert: Slow, expr: "sum("}

@@ -1,0 +1,6 @@
+groups:
+  - name: first
+    rules:
+      - {alert: Down, expr: up == 0}
+---
+notes: none
