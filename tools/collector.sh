@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2034 # its callers read the results
 # Sourced by the launcher and the container's entry point. On Linux, it uses only POSIX shell builtins.
 
 # Sets $memory_mib to the memory that the JVM will see: the machine's, or the limit of its control group if that is less.
@@ -10,7 +11,7 @@ find_memory() {
   else
     memory_mib=$(($(sysctl -n hw.memsize 2>/dev/null || echo 0) / 1048576))
   fi
-  group= v1_group=
+  group='' v1_group=
   [ ! -r /proc/self/cgroup ] || while IFS=: read -r _ controllers path; do
     case $controllers in '') group=$path ;; memory) v1_group=$path ;; esac
   done </proc/self/cgroup
@@ -42,7 +43,7 @@ parse_size() {
 # The arguments are the default percentage of memory that is heap, and the data directory. It also sets $heap_mib.
 choose_collector() {
   find_memory
-  percent=$1 heap_mib= collector= named=
+  percent=$1 heap_mib='' collector='' named=
   for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${TOCSIN_JAVA_OPTS:-}; do
     case $option in
     -Xmx*) parse_size "${option#-Xmx}" && heap_mib=$mib ;;

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the side-by-side benchmarks. $work is a temporary directory, $pid the current process, and $pids those from `launch`.
 work=$(mktemp -d)
 pid=

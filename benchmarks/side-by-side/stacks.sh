@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # lib.sh sets work and pids
 # Starts whole stacks that evaluate $work/rules.yml, after lib.sh. With HA=1, each is deployed as its manual recommends: three Tocsin members, with
 # samples sent to one, against two stores with their rule engines and three Alertmanagers. PEERS selects among "prometheus victoria".
 # $stacks describes them to the load generator, and $rulers holds the processes that read the rules.

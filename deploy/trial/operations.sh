@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # `run` sets the shared variables
 # The scenarios `values`, `mistakes` and `backups` of `run`.
 image=tocsin:$("$here/../../tools/version")
 
@@ -39,7 +40,7 @@ values() {
 mistakes() {
   echo "== a misspelt receiver"
   # The default group_wait. After all pods were replaced, cached DNS answers keep members apart for up to that long.
-  local valid=(--values "$here/paging.yaml" --set replicas=2,alertmanager.route.group_wait=30s)
+  local valid=(--values "$here/paging.yaml" --set 'replicas=2,alertmanager.route.group_wait=30s')
   install_chart "${valid[@]}"
   deploy tocsin "${valid[@]}" --set alertmanager.route.receiver=typo,replicas=0
   eventually "all pods are gone" "" kube get pods -o name

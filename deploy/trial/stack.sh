@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # `run` sets the shared variables
 # The scenarios `operator` and `stack` of `run`: the values of docs/tutorials/kube-prometheus-stack.md, on the stand-in chart.
 stack_values=$here/../kube-prometheus-stack
 
@@ -11,7 +12,7 @@ missing_metrics() { # pod
   call "$(address_of "$1")" /metrics >"$work/metrics"
   for name in process_start_time_seconds alertmanager_{alerts,alerts_{received,invalid}_total,config_{hash,last_reload_successful}} \
     alertmanager_{notifications{,_failed}_total,notification_latency_seconds_{bucket,sum,count}}; do
-    grep -q "^$name[ {]" "$work/metrics" || echo "$name"
+    grep -q "^${name}[ {]" "$work/metrics" || echo "$name"
   done
 }
 

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # `run` sets the shared variables
 # The scenario `teams` of `run`: follows the tutorial, then checks every page of its two teams.
 data=${TOCSIN_TRIAL:-/var/tmp/tocsin-trial}
 sink=10.200.0.1:26081
@@ -42,7 +43,7 @@ set_url() { # namespace, Secret, path
 
 routes_of_members() { echo "$data"/kubelet/pods/*/volumes/kubernetes.io~empty-dir/kubernetes-routes; }
 members_using() { for folder in $(routes_of_members); do grep -rlF "$1" "$folder/last-valid"; done | wc -l; }
-route_file_systems() { stat -f -c %T $(routes_of_members) | sort -u; }
+route_file_systems() { routes_of_members | xargs stat -f -c %T | sort -u; }
 files_with_secrets() { grep -rlF trial-secret "$data/data" "$data/log/pods" | xargs; }
 events_on() { inside kubectl -n "$1" get events --field-selector "involvedObject.name=$2,reason=InvalidConfiguration,type=Warning" -o 'jsonpath={range .items[*]}{.message}{"\n"}{end}'; }
 count_events() { events_on "$1" "$2" | grep -c "$3"; }
