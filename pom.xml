@@ -307,7 +307,7 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Prints the command that installs a JDK 25 if there is none. The toolchains plugin decides whether the build fails. -->
+      <!-- Installs a JDK 25 if there is none. The toolchains plugin decides whether the build fails. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -495,6 +495,36 @@
         </plugins>
       </build>
     </profile>
+    <!-- Adds the jars with sources and Javadoc, for tools/release. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution><goals><goal>jar-no-fork</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution><goals><goal>jar</goal></goals></execution>
+            </executions>
+            <configuration>
+              <!-- JavadocTest checks the comments. -->
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <sourceFileExcludes><exclude>**/internal/**</exclude></sourceFileExcludes>
+              <additionalOptions><option>--no-fonts</option></additionalOptions>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Writes a coverage report to testing/coverage/target/site/jacoco-aggregate. No figure in it fails the build. -->
     <profile>
       <id>coverage</id>
