@@ -37,7 +37,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_3_0,
         BACKUP_0_3_0,
         DIRECTORY_0_4_0,
-        BACKUP_0_4_0
+        BACKUP_0_4_0,
+        DIRECTORY_0_5_0,
+        BACKUP_0_5_0
     }
 
     /// What they left with [BacklogFixtureGenerator].
@@ -45,7 +47,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_3_0,
         BACKUP_0_3_0,
         DIRECTORY_0_4_0,
-        BACKUP_0_4_0
+        BACKUP_0_4_0,
+        DIRECTORY_0_5_0,
+        BACKUP_0_5_0
     }
 
     /// The two forms in which each recording is kept.
@@ -68,6 +72,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_3_0 -> restore("0.3.0-backlog", into);
             case DIRECTORY_0_4_0 -> unzip("data-0.4.0-backlog.zip", into);
             case BACKUP_0_4_0 -> restore("0.4.0-backlog", into);
+            case DIRECTORY_0_5_0 -> unzip("data-0.5.0-backlog.zip", into);
+            case BACKUP_0_5_0 -> restore("0.5.0-backlog", into);
         };
     }
 
@@ -80,6 +86,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_3_0 -> restore("0.3.0", into);
             case DIRECTORY_0_4_0 -> unzip("data-0.4.0.zip", into);
             case BACKUP_0_4_0 -> restore("0.4.0", into);
+            case DIRECTORY_0_5_0 -> unzip("data-0.5.0.zip", into);
+            case BACKUP_0_5_0 -> restore("0.5.0", into);
         };
     }
 

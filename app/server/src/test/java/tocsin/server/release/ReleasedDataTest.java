@@ -115,6 +115,9 @@ final class ReleasedDataTest {
                     "rule-ledger",
                     "unnotified-incidents");
 
+    /// [ReleasedMailTest] has its entries.
+    private static final List<String> MAPS_OF_0_5_0 = List.of("deferred-recipients");
+
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
     private final Set<String> openedMaps = new HashSet<>();
@@ -161,6 +164,8 @@ final class ReleasedDataTest {
             case DIRECTORY_0_3_0, BACKUP_0_3_0 -> MAPS_OF_0_3_0.stream();
             case DIRECTORY_0_4_0, BACKUP_0_4_0 ->
                     Stream.concat(MAPS_OF_0_3_0.stream(), MAPS_OF_0_4_0.stream());
+            case DIRECTORY_0_5_0, BACKUP_0_5_0 ->
+                    Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0).flatMap(List::stream);
         };
     }
 

@@ -15,27 +15,27 @@ import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
-import tocsin.server.release.DataFixture.Form;
 import tocsin.silence.SilenceSchema;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The history of 0.4.0 keeps its typed details, which decide what a team may see of an event.
+/// The history of a release keeps its typed details, which decide what a team may see of an event.
 @ParameterizedClass
-@EnumSource(Form.class)
+@EnumSource(Recording.class)
 final class ReleasedHistoryTest {
-    @Parameter private Form form;
+    @Parameter private Recording recording;
     @TempDir private Path folder;
     private DataFixture fixture;
     private EventStore history;
 
     @Test
     void attemptsOfTwoMembersKeepTheirDetails() throws IOException {
-        open("0.4.0-history");
+        open("-history");
         String silence = silenceOf("Open");
         var kept =
                 new KeptAlerts(
@@ -47,10 +47,12 @@ final class ReleasedHistoryTest {
                 .containsOnly(new Detail.Silenced(List.of(silence)));
         assertThat(details(Event.Kind.GROUPED))
                 .map(each -> fixture.second(((Detail.Grouped) each).nextFlush()))
-                .containsExactly(2, 5, 9, 9, 11, 17);
+                .isEqualTo(
+                        recording.byRelease(
+                                List.of(2, 5, 9, 9, 11, 17), List.of(3, 4, 8, 8, 10, 16)));
         assertThat(details(Event.Kind.EXPIRED))
                 .map(each -> fixture.second(((Detail.Expired) each).lastRefresh()))
-                .containsExactly(3);
+                .containsExactly(recording.byRelease(3, 2));
         assertThat(details(Event.Kind.HELD))
                 .contains(new Detail.LeaseHeld("peer"), new Detail.IncidentOpen(1));
         assertThat(details(Event.Kind.CLAIMED))
@@ -79,7 +81,7 @@ final class ReleasedHistoryTest {
 
     @Test
     void aShadowNotificationAndARetryKeepTheirDetails() throws IOException {
-        open("0.4.0");
+        open("");
 
         assertThat(details(Event.Kind.DELIVERED))
                 .contains(new Detail.Sent("shadow mode: recorded, not sent", true));
@@ -89,7 +91,7 @@ final class ReleasedHistoryTest {
 
     @Test
     void escalationsAndCallsKeepTheirDetails() throws IOException {
-        open("0.4.0-on-call");
+        open("-on-call");
 
         assertThat(details(Event.Kind.DELIVERED))
                 .contains(
@@ -111,7 +113,8 @@ final class ReleasedHistoryTest {
 
     @Test
     void inhibitedAndSkippedIncidentsKeepTheirDetails() throws IOException {
-        open("0.4.0-lag");
+        open("-lag");
+        Instant start = fixture.origin().plusSeconds(recording.byRelease(21, 20));
 
         assertThat(details(Event.Kind.INHIBITED))
                 .contains(
@@ -124,13 +127,11 @@ final class ReleasedHistoryTest {
                                 Reason.SILENCED,
                                 "at the time, it was silenced by " + silenceOf("Skipped"),
                                 "found in a backlog, fired from %s to %s"
-                                        .formatted(
-                                                fixture.origin().plusSeconds(21),
-                                                fixture.origin().plusSeconds(31))));
+                                        .formatted(start, start.plusSeconds(10))));
     }
 
-    private void open(String recording) throws IOException {
-        fixture = DataFixture.extract(recording, form, folder);
+    private void open(String suffix) throws IOException {
+        fixture = recording.extract(suffix, folder);
         history = EventStore.read(fixture.data().resolve("history"));
         assertThat(history.gaps(fixture.origin())).isEmpty();
         assertThat(history.oldest(EventQuery.ALL))

@@ -27,7 +27,6 @@ import tocsin.pipeline.internal.late.hold.Period;
 import tocsin.rules.internal.replicated.LagStartSchema;
 import tocsin.rules.internal.replicated.LedgerEntry;
 import tocsin.rules.internal.replicated.LedgerSchema;
-import tocsin.server.release.DataFixture.Form;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,11 +36,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What 0.4.0 knew of lagging senders and of the incidents that they hid is read and acted on.
+/// What a release knew of lagging senders and of the incidents that they hid is read and acted on.
 /// [LagFixtureGenerator] has the story of each alert. Times are seconds from the fixture's origin,
 /// rounded down to the group's interval.
 @ParameterizedClass
-@EnumSource(Form.class)
+@EnumSource(Recording.class)
 final class ReleasedLagTest {
     private static final Duration DOWNTIME = Duration.ofSeconds(10);
     private static final Duration RETENTION = Duration.ofHours(4);
@@ -58,12 +57,12 @@ final class ReleasedLagTest {
                     "Rejoined",
                     "Lagging");
 
-    @Parameter private Form form;
+    @Parameter private Recording recording;
     private DataFixture fixture;
 
     @BeforeEach
     void extract(@TempDir Path folder) throws IOException {
-        fixture = DataFixture.extract("0.4.0-lag", form, folder);
+        fixture = recording.extract("-lag", folder);
     }
 
     @Test
@@ -120,7 +119,9 @@ final class ReleasedLagTest {
                 .extracting(
                         lag -> lag.since().map(fixture::second),
                         lag -> fixture.second(lag.updatedAt()))
-                .containsExactly(tuple(Optional.of(10), 45), tuple(Optional.empty(), 110));
+                .containsExactly(
+                        tuple(Optional.of(10), 45),
+                        tuple(Optional.empty(), recording.byRelease(110, 111)));
     }
 
     @Test
@@ -134,7 +135,8 @@ final class ReleasedLagTest {
                         tuple(Labels.EMPTY, List.of()),
                         tuple(
                                 Labels.of("alertname", "SecondSource"),
-                                List.of("0 to 116", "114 to 116")));
+                                recording.byRelease(
+                                        List.of("0 to 116", "114 to 116"), List.of("0 to 116"))));
     }
 
     @Test

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tocsin.mesh.Mesh;
 import tocsin.replica.MapSchema;
 import tocsin.server.environment.DataFormat;
-import tocsin.server.release.DataFixture.Form;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +18,20 @@ import java.util.TreeSet;
 
 /// A map that is empty in all fixtures of a release is guarded by no test.
 final class ReleasedMapsTest {
-    private static final List<String> RECORDINGS =
-            List.of("0.4.0", "0.4.0-backlog", "0.4.0-lag", "0.4.0-on-call", "0.4.0-history");
+    private static final List<String> OF_0_4_0 =
+            List.of("", "-backlog", "-lag", "-on-call", "-history");
+    private static final List<String> OF_0_5_0 =
+            List.of("", "-backlog", "-lag", "-on-call", "-history", "-mail", "-sources");
 
     @ParameterizedTest
     @EnumSource
-    void everyMapOfTheReleaseHasAnEntryThatThisVersionDecodes(Form form, @TempDir Path folder)
-            throws IOException {
+    void everyMapOfTheReleaseHasAnEntryThatThisVersionDecodes(
+            Recording recording, @TempDir Path folder) throws IOException {
         var released = new TreeSet<String>();
         var filled = new TreeSet<String>();
-        for (String recording : RECORDINGS) {
-            Path into = Files.createDirectory(folder.resolve(recording));
-            Path state = DataFixture.extract(recording, form, into).data().resolve("state");
+        for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0)) {
+            Path into = Files.createDirectory(folder.resolve("fixture" + suffix));
+            Path state = recording.extract(suffix, into).data().resolve("state");
             // The release has left a directory for each of its maps, even an empty one.
             List<String> maps = List.of(state.toFile().list());
             released.addAll(maps);
@@ -38,12 +39,12 @@ final class ReleasedMapsTest {
                 String name = schema.name();
                 if (maps.contains(name)) {
                     assertThat(Mesh.read(state.resolve(name), schema, (_, _) -> filled.add(name)))
-                            .as("corrupt bytes in %s of %s", name, recording)
+                            .as("corrupt bytes in %s of %s", name, recording + suffix)
                             .isZero();
                 }
             }
         }
-        assertThat(released).hasSize(39);
+        assertThat(released).hasSize(recording.byRelease(39, 40));
         assertThat(filled).containsExactlyElementsOf(released);
     }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,7 +35,6 @@ import tocsin.server.configs.Content;
 import tocsin.server.configs.DocumentKey;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.configs.Tenant;
-import tocsin.server.release.DataFixture.Form;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,25 +45,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The schedules, heartbeats, receipts and escalations that 0.4.0 left are read and continued.
+/// The schedules, heartbeats, receipts and escalations that a release left are read and continued.
 /// [OnCallFixtureGenerator] has their story. Times are seconds from the fixture's origin.
 @ParameterizedClass
-@EnumSource(Form.class)
+@EnumSource(Recording.class)
 final class ReleasedOnCallTest {
     private static final Duration DOWNTIME = Duration.ofMinutes(1);
     private static final Fingerprint NETWORK = Labels.of("alertname", "Network").fingerprint();
-    private static final int FIRST_FLUSH = 4;
-    private static final int CONFIGURED = 2;
-    private static final int PINGED = 11;
 
     /// Shared by the tests, which change none of its maps.
     private static DataFixture fixture;
 
-    @Parameter Form form;
+    private final Recording recording;
+    private final int configured;
+    private final int firstFlush;
+    private final int pinged;
+
+    ReleasedOnCallTest(Recording recording) {
+        this.recording = recording;
+        this.configured = recording.byRelease(2, 1);
+        this.firstFlush = recording.byRelease(4, 2);
+        this.pinged = recording.byRelease(11, 8);
+    }
 
     @BeforeParameterizedClassInvocation
-    static void extract(Form form, @TempDir Path folder) throws IOException {
-        fixture = DataFixture.extract("0.4.0-on-call", form, folder);
+    static void extract(Recording recording, @TempDir Path folder) throws IOException {
+        fixture = recording.extract("-on-call", folder);
     }
 
     @Test
@@ -82,32 +87,39 @@ final class ReleasedOnCallTest {
                             .containsExactly(id, "database", "ana", "in Zürich");
                     assertThat(List.of(each.createdAt(), each.startsAt(), each.endsAt()))
                             .map(fixture::second)
-                            .containsExactly(2, 2, 480);
+                            .containsExactly(configured, configured, 480);
                 })
                 .extractingByKeys(
-                        "33ef45fa-ff59-4b05-846d-765b36fb25f0",
-                        "a4bf56b9-8276-4311-9ade-6eabbf9da68c")
+                        recording.byRelease(
+                                "33ef45fa-ff59-4b05-846d-765b36fb25f0",
+                                "5e861e57-7644-4a6f-b8e5-aa04a632ad52"),
+                        recording.byRelease(
+                                "a4bf56b9-8276-4311-9ade-6eabbf9da68c",
+                                "3b1a1db7-1875-4dda-bbbc-92059f6efedd"))
                 .extracting(
                         ShiftOverride::add,
                         ShiftOverride::remove,
                         each -> each.deletedAt().map(fixture::second))
                 .containsExactly(
                         tuple(Optional.of("ben"), Optional.of("ana"), Optional.empty()),
-                        tuple(Optional.of("dee"), Optional.empty(), Optional.of(2)));
+                        tuple(Optional.of("dee"), Optional.empty(), Optional.of(configured)));
     }
 
     @Test
     void calendarsHaveTheirEventsAndWarnings() throws IOException {
+        String skipped = recording.byRelease("20270101T063833Z", "20270102T025237Z");
         var content =
                 new CalendarSchema.Content(
-                        Instant.parse("2028-01-03T00:00:00Z"),
+                        Instant.parse(
+                                recording.byRelease(
+                                        "2028-01-03T00:00:00Z", "2028-01-04T00:00:00Z")),
                         List.of(
                                 new CalendarEvent(at(-3600), at(600), "cy", List.of()),
                                 new CalendarEvent(
                                         at(600), at(7200), "Zürich", List.of("dee@example.org"))),
                         List.of(
-                                "\"ana\" at 20270101T063833Z was skipped: EXRULE and RANGE are not"
-                                        + " supported"));
+                                "\"ana\" at %s was skipped: EXRULE and RANGE are not supported"
+                                        .formatted(skipped)));
         assertThat(fixture.entries(new CalendarSchema()))
                 .containsOnly(entry("network", content), entry("storage", content));
     }
@@ -121,10 +133,14 @@ final class ReleasedOnCallTest {
                         each -> fixture.second(each.at()),
                         FetchSchema.Fetch::settings,
                         FetchSchema.Fetch::failure)
-                .containsExactly(3, -799149250, Optional.empty());
+                .containsExactly(
+                        recording.byRelease(3, 2),
+                        recording.byRelease(-799149250, 1330546419),
+                        Optional.empty());
         assertThat(fetches.get("network").failure().orElseThrow())
                 .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
-                .containsExactly(13, "the server responded with status 503");
+                .containsExactly(
+                        recording.byRelease(13, 12), "the server responded with status 503");
     }
 
     @Test
@@ -132,7 +148,7 @@ final class ReleasedOnCallTest {
         assertThat(fixture.entries(new AnnouncedSchema()))
                 .hasSize(4)
                 .extractingByKeys("database", "network", "storage", "bank/vault")
-                .allMatch(each -> fixture.second(each.at()) == 16)
+                .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15))
                 .flatExtracting(AnnouncedSchema.Entry::people)
                 .containsExactly("ben", "cy", "cy", "eve");
     }
@@ -147,9 +163,9 @@ final class ReleasedOnCallTest {
                         each -> each.lastPing().map(fixture::second),
                         each -> fixture.second(each.confirmedAt()))
                 .containsExactly(
-                        tuple(CONFIGURED, Optional.of(PINGED), PINGED),
-                        tuple(CONFIGURED, Optional.empty(), CONFIGURED),
-                        tuple(CONFIGURED, Optional.empty(), CONFIGURED));
+                        tuple(configured, Optional.of(pinged), pinged),
+                        tuple(configured, Optional.empty(), configured),
+                        tuple(configured, Optional.empty(), configured));
     }
 
     /// A state is stored as its position in the enum.
@@ -173,7 +189,7 @@ final class ReleasedOnCallTest {
         assertThat(open.sender()).isEqualTo("fixture");
         assertThat(List.of(open.newestStart(), open.at()))
                 .map(fixture::second)
-                .containsExactly(4, 5);
+                .containsExactly(firstFlush, recording.byRelease(5, 2));
         assertThat(open.groups())
                 .containsOnly(
                         entry(
@@ -187,8 +203,8 @@ final class ReleasedOnCallTest {
                 .flatExtracting(each -> each.since().entrySet())
                 .extracting(Map.Entry::getKey, each -> fixture.second(each.getValue()))
                 .containsExactlyInAnyOrder(
-                        tuple(NETWORK, FIRST_FLUSH),
-                        tuple(Labels.of("alertname", "Database").fingerprint(), FIRST_FLUSH));
+                        tuple(NETWORK, firstFlush),
+                        tuple(Labels.of("alertname", "Database").fingerprint(), firstFlush));
     }
 
     @Test
@@ -230,12 +246,12 @@ final class ReleasedOnCallTest {
             assertThat(member.notifications())
                     .extracting(ReleasedOnCallTest::describe, each -> fixture.second(each.now()))
                     .containsExactly(
-                            tuple("lead: Database", FIRST_FLUSH + 300),
-                            tuple("pager: TocsinHeartbeatMissing pinged", PINGED + 420 + 2),
+                            tuple("lead: Database", firstFlush + 300),
+                            tuple("pager: TocsinHeartbeatMissing pinged", pinged + 420 + 2),
                             tuple("ana: Database", 480),
-                            tuple("pager: TocsinHeartbeatMissing waiting", CONFIGURED + 540 + 2),
+                            tuple("pager: TocsinHeartbeatMissing waiting", configured + 540 + 2),
                             tuple("dee: Network", 600),
-                            tuple("pager: TocsinOnCallChanged", 604));
+                            tuple("pager: TocsinOnCallChanged", recording.byRelease(604, 603)));
         }
     }
 
