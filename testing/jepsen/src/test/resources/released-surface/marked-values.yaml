@@ -1,5 +1,5 @@
 # Every chart value, by its path. A five-digit marker must appear in the rendered manifests.
-# A value that cannot hold one must change them. Each document is rendered separately.
+# A value that cannot hold one must change them, or be needed to render them. Each document is rendered separately.
 replicas: 77001
 image.repository: m77002
 image.tag: m77003
@@ -84,6 +84,30 @@ serviceAccount.name: m77068
 serviceAccount.create: true
 ---
 serviceAccount.annotations: {note: m77069}
+---
+minReadySeconds: 77070
+templates: {a.tmpl: m77071}
+keepLastValidConfig: false
+storage.emptyDir: {sizeLimit: 77072Mi}
+service.type: LoadBalancer
+service.annotations: {note: m77073}
+service.labels: {team: m77074}
+backup.enabled: true
+backup.schedule: m77075
+backup.keep: 77076
+backup.samples: true
+backup.size: 77077Mi
+backup.className: m77078
+backup.httpConfigSecret: m77079
+backup.resources: {limits: {memory: 77080Mi}}
+---
+backup.enabled: true
+backup.existingClaim: m77081
+service.type: LoadBalancer
+service.nodePort: 30082
+service.loadBalancerSourceRanges: [m77083]
+fullnameOverride: m77084
+fullnameConfirmed: true
 ---
 # Alone, because the random secret makes every rendering differ.
 cluster.generateSecret: true

@@ -3,6 +3,7 @@
 routes:
 - {matchers: [alertname=HighLoad], receiver: all, group_interval: 1s}
 - {matchers: [alertname=Paged], receiver: pager, group_interval: 1s}
+- {matchers: [alertname=Unreachable], receiver: unreachable}
 receivers:
 - name: all
   webhook_configs:
@@ -260,4 +261,14 @@ receivers:
     text: '{{ .Status }}: {{ .CommonAnnotations.summary }}'
     callback_url: http://tocsin.example/api/tocsin/v1/twilio
   - {<<: *full, mode: sms, send_resolved: true}
+  - api_url: http://RECEIVER/paging/twilio/key
+    account_sid: AC1
+    api_key_sid: SK1
+    api_key_secret: secret
+    from: '+15555550100'
+    to: '+15555550103'
+    ring_timeout: 20s
+    min_interval: 0s
 - {name: ben, webhook_configs: [{url: http://RECEIVER/ben}]}
+# Its only step is rejected, which raises TocsinPagingFailed.
+- {name: unreachable}

@@ -1,6 +1,11 @@
-rule_files: [rules.yml, invalid-rules.yml, shadowed-rules.yml]
+rule_files: [rules.yml, invalid-rules.yml, shadowed-rules.yml, source-rules.yml]
 # Without max_settle, each evaluation would wait as long as the scenario's samples are old.
-evaluation: {interval: 1s, quarantine: true, max_settle: 0s}
+evaluation:
+  interval: 1s
+  quarantine: true
+  max_settle: 0s
+  source_timeout: 1s
+  per_source: [{file: source-rules.yml, labels: [site], expect: [{site: eu}, {site: gone}]}]
 alerting:
   alertmanagers:
     - static_configs: [{targets: ["RECEIVER"]}]
@@ -26,13 +31,20 @@ on_call:
   schedules:
     primary: {fallback: accepting, rotations: [{people: [ana], start: '2020-01-06T09:00', length: 1w}]}
     weekly: {fallback: accepting, rotations: [{people: [ana, ben], start: '2020-01-06T09:00', length: 1w}]}
+    # It gets no override, so it has a backup in every week.
+    paired: {fallback: accepting, rotations: [{people: [ana, ben], start: '2020-01-06T09:00', length: 1w}]}
     vacant: {fallback: accepting, rotations: [{people: [ana], start: '2099-01-05T09:00', length: 1w}]}
     imported:
       fallback: accepting
       calendar: {url: "http://RECEIVER/paging/calendar.ics"}
+      notices: {problems: false}
+    identified:
+      fallback: accepting
+      calendar: {url: "http://RECEIVER/paging/calendar.ics/identified", user_agent: Agent/1}
       notices: {problems: false}
   heartbeats:
     backup: {timeout: 1s, labels: {team: a}}
 outbox:
   receivers:
     pager: {escalations: [{schedule: primary, after: 0s}]}
+    unreachable: {escalations: [{receiver: rejecting, after: 0s}]}

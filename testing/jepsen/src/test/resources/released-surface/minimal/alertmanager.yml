@@ -25,7 +25,9 @@ receivers:
       - {app_token: a, channel: a, buttons: {signing_secret: secret-0123456789}}
     sns_configs: [{phone_number: "1", sigv4: {region: a, access_key: a, secret_key: a}}]
     telegram_configs: [{bot_token: a, chat_id: 1}]
-    twilio_configs: [{account_sid: AC1, auth_token: a, from: "+15555550100", to: "+15555550101"}]
+    twilio_configs:
+      - {account_sid: AC1, auth_token: a, from: "+15555550100", to: "+15555550101"}
+      - {account_sid: AC1, api_key_sid: SK1, api_key_secret: a, from: "+15555550100", to: "+15555550101", mode: sms}
     victorops_configs: [{api_key: a, routing_key: a}]
     webex_configs: [{room_id: a, http_config: {authorization: {credentials: a}}}]
     webhook_configs:

@@ -1,2 +1,2 @@
-# The part of the section `evaluation` in tocsin.yml that has its own reader.
+# The parts of the section `evaluation` in tocsin.yml that have their own readers.
 per_source: [{file: a.yml, labels: [a]}]

@@ -22,7 +22,7 @@ record ChartSurface(Path chart, Path scratch) {
     private static final String VALUES = "values.yaml";
 
     /// Renders each document of `marked`. A value has an effect if its marker is in the manifests,
-    /// or, if it has no marker, if they differ without the value.
+    /// or, if it has no marker, if they differ or are refused without the value.
     Listing observe(Path marked) throws IOException {
         var listing = new Listing();
         for (ObjectNode values : Yaml.documents(marked)) {
@@ -32,7 +32,7 @@ record ChartSurface(Path chart, Path scratch) {
                 var marker = MARKER.matcher(value.getValue().toString());
                 if (marker.find()
                         ? manifests.contains(marker.group())
-                        : !manifests.equals(render(values.deepCopy().without(name)))) {
+                        : differ(manifests, values.deepCopy().without(name))) {
                     listing.add(VALUES, name);
                 }
             }
@@ -42,6 +42,18 @@ record ChartSurface(Path chart, Path scratch) {
             listing.add(VALUES + " defaults", name + " = " + sorted(defaults.at(pointer(name))));
         }
         return listing;
+    }
+
+    private boolean differ(String manifests, ObjectNode otherValues) throws IOException {
+        try {
+            return !manifests.equals(render(otherValues));
+        } catch (IllegalStateException e) {
+            // Helm reports a template's call of `fail` in this way.
+            if (String.valueOf(e.getMessage()).contains("execution error at")) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     /// The values of the chart that the listing lacks.

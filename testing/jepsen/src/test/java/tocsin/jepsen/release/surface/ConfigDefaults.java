@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.web.LoadedWebConfig;
@@ -14,6 +15,7 @@ import tocsin.config.web.WebConfigFile;
 import tocsin.http.HttpConfigReader;
 import tocsin.rules.RuleFile;
 import tocsin.rules.unittest.TestFileReader;
+import tocsin.server.cli.routingtest.TestFile;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -104,7 +106,11 @@ final class ConfigDefaults {
                 "per-source.yml",
                 (text, problems) ->
                         YamlReader.read(FILE.toString(), text, problems)
-                                .map(top -> PerSource.read(Fields.of(top, problems), Path.of(""))));
+                                .map(top -> Fields.of(top, problems))
+                                .map(fields ->
+                                        List.of(
+                                                PerSource.read(fields, Path.of("")),
+                                                CatchUpWait.read(fields))));
         readers.put(
                 "prometheus.yml",
                 (text, problems) ->
@@ -118,6 +124,7 @@ final class ConfigDefaults {
                 "rules.yml",
                 (text, problems) -> RuleFile.read(FILE.toString(), text, _ -> {}, problems));
         readers.put("rule-test.yml", (text, problems) -> TestFileReader.read(FILE, text, problems));
+        readers.put("paging-test.yml", (text, problems) -> new TestFile(FILE, text, problems));
         readers.put(
                 "http.yml",
                 (text, problems) ->

@@ -8,7 +8,7 @@ import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.ports.FreePort;
 import tocsin.rules.RuleFile;
-import tocsin.rules.unittest.TestFileReader;
+import tocsin.server.cli.routingtest.TestFile;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 
@@ -87,7 +87,7 @@ final class ConfigSurface {
                                 PrometheusFile.Mode.SERVER,
                                 new Problems()));
         readers.put("rule file", text -> RuleFile.read(FILE, text, _ -> {}, new Problems()));
-        readers.put("rule test file", text -> TestFileReader.read(file, text, new Problems()));
+        readers.put("rule test file", text -> new TestFile(file, text, new Problems()));
         readers.put(
                 "--web.config.file",
                 text -> OfflineProbe.run("check", "web-config", rejected(text)));

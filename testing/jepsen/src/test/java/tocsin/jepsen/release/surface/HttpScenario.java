@@ -1,5 +1,7 @@
 package tocsin.jepsen.release.surface;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 
 import tocsin.jepsen.process.Http;
@@ -36,6 +38,7 @@ final class HttpScenario {
         shadowedRules();
         queries();
         alerts();
+        scrape();
         notifications();
         replay();
         history();
@@ -46,6 +49,7 @@ final class HttpScenario {
                 member.call("GET /api/v2/alerts?filter=alertname=Delivered")
                         .at("/0/fingerprint")
                         .asText());
+        sources();
         errors();
         removals();
     }
@@ -153,6 +157,26 @@ final class HttpScenario {
         member.call("DELETE " + path);
     }
 
+    private void scrape() {
+        member.protobuf(
+                "POST /api/v1/write",
+                RemoteMessages.scrapes(Instant.now()),
+                "Content-Encoding",
+                "snappy");
+    }
+
+    /// A source has a delay only once the member has seen its samples advance.
+    private void sources() {
+        member.await(
+                OWN + "/sources",
+                "a source has a delay, and a series has no source",
+                body -> {
+                    scrape();
+                    assertThat(body).contains("lastSampleAt", "delaySeconds", "\"unlabelled\"");
+                });
+        member.get("/sources");
+    }
+
     private void heartbeats() {
         for (String method : List.of("GET", "POST", "PUT", "PATCH")) {
             member.call(method + " " + OWN + "/heartbeats/backup/ping");
@@ -176,7 +200,10 @@ final class HttpScenario {
                 overrides,
                 OWN + "/schedules",
                 OWN + "/schedules/weekly/shifts?since={now}&until={later}",
+                OWN + "/receivers/steps",
+                OWN + "/receivers/steps?name=pager&at={later}",
                 "/on-call",
+                "/on-call?person=ana&page=1",
                 "/on-call?schedule=weekly");
         member.call("DELETE " + overrides + "/{override}");
         member.form("POST /on-call", "schedule=weekly&add=ben&endsAt=2099-01-01T00:00&createdBy=a");
@@ -188,6 +215,7 @@ final class HttpScenario {
                 RemoteMessages.write(now.minusSeconds(5)),
                 "Content-Encoding",
                 "snappy");
+        scrape();
         member.protobuf("POST /api/v1/otlp/v1/metrics", new byte[0]);
         member.json("POST /api/v1/otlp/v1/metrics", "{}");
         JsonNode silence =
@@ -378,6 +406,11 @@ final class HttpScenario {
                 "POST /recurring-silences",
                 "name=weekly&filter=job%3Dbatch&createdBy=a&comment=b&schedule="
                         + encode("weekdays: [sunday]"));
+        member.form(
+                "POST /recurring-silences",
+                "name=weekend&filter=job%3Dbatch&createdBy=a&comment=b"
+                        + "&day=Sat&day=Sun&from=03:00&to=05:00&timeZone=UTC&daysOfMonth=1:7");
+        member.form("POST /recurring-silences/weekend/delete", "");
         member.get(
                 OWN + "/recurring-silences",
                 OWN + "/silence-policy",

@@ -73,6 +73,7 @@ record MemberSurface(
             paging.acknowledgeAndResolve();
             described.addAll(DescribedRoutes.of(Http.parse(first.read("/api/openapi.json"))));
             sent.fireAndResolve(first, mocks);
+            paging.awaitFailures();
             metrics.addAll(first.metrics());
             try (var second =
                     new ObservedMember(

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 
 import tocsin.jepsen.process.Commands;
+import tocsin.jepsen.release.MailSink;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,12 +23,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -41,22 +40,14 @@ final class MockServices implements AutoCloseable {
 
     record Request(String method, URI url, Map<String, List<String>> headers, String body) {}
 
-    /// @param commands the SMTP commands before the message
-    record Mail(List<String> commands, String message) {}
-
-    private interface Protocol {
-        void serve(Socket socket, BufferedReader in, PrintStream out) throws IOException;
-    }
-
     final List<Request> requests = new CopyOnWriteArrayList<>();
-    final List<Mail> mails = new CopyOnWriteArrayList<>();
+    final MailSink smtp = new MailSink();
 
     private final HttpServer http =
             HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", this::respond);
     private final HttpsServer https =
             HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0, "/", this::respond);
     private final ServerSocket proxy = new ServerSocket(0, 0, LOOPBACK);
-    private final ServerSocket smtp = new ServerSocket(0, 0, LOOPBACK);
 
     MockServices(Path directory) throws IOException, GeneralSecurityException {
         https.setHttpsConfigurator(
@@ -65,15 +56,14 @@ final class MockServices implements AutoCloseable {
         https.setExecutor(Thread::startVirtualThread);
         http.start();
         https.start();
-        listen(proxy, this::tunnel);
-        listen(smtp, this::receiveMail);
+        acceptTunnel();
     }
 
     /// Replaces the placeholders of a configuration file by the mocks' addresses.
     String withAddresses(String text) {
         return text.replace("RECEIVER", "127.0.0.1:" + http.getAddress().getPort())
                 .replace("PROXY", "127.0.0.1:" + proxy.getLocalPort())
-                .replace("SMARTHOST", "127.0.0.1:" + smtp.getLocalPort());
+                .replace("SMARTHOST", smtp.address());
     }
 
     /// Responds to `/400` and `/429` with that status, and to other paths as their provider would.
@@ -185,36 +175,12 @@ final class MockServices implements AutoCloseable {
         }
     }
 
-    private void receiveMail(Socket client, BufferedReader in, PrintStream out) throws IOException {
-        var commands = new ArrayList<String>();
-        out.print("220 ready\r\n");
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            if (line.equals("DATA")) {
-                out.print("354 continue\r\n");
-                String message =
-                        in.lines()
-                                .takeWhile(each -> !each.equals("."))
-                                .map(each -> each.replaceFirst("^\\.", ""))
-                                .collect(Collectors.joining("\r\n"));
-                mails.add(new Mail(List.copyOf(commands), message));
-            }
-            commands.add(line);
-            out.print(
-                    switch (line.split(" ", 2)[0]) {
-                        case "EHLO" -> "250-ready\r\n250 AUTH PLAIN\r\n";
-                        case "AUTH" -> "235 accepted\r\n";
-                        case "QUIT" -> "221 closing\r\n";
-                        default -> "250 OK\r\n";
-                    });
-        }
-    }
-
-    private static void listen(ServerSocket server, Protocol protocol) {
+    private void acceptTunnel() {
         Thread.ofVirtual()
                 .start(() -> {
-                    try (Socket socket = server.accept()) {
-                        listen(server, protocol);
-                        protocol.serve(
+                    try (Socket socket = proxy.accept()) {
+                        acceptTunnel();
+                        tunnel(
                                 socket,
                                 new BufferedReader(
                                         new InputStreamReader(socket.getInputStream(), UTF_8)),

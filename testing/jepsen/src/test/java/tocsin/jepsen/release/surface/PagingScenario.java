@@ -49,6 +49,7 @@ final class PagingScenario {
 
     void fire() {
         member.json("POST /api/v2/alerts", ALERT.formatted(start, start.plus(Duration.ofHours(1))));
+        member.json("POST /api/v2/alerts", "[{\"labels\": {\"alertname\": \"Unreachable\"}}]");
     }
 
     void acknowledgeAndResolve() throws GeneralSecurityException {
@@ -60,6 +61,8 @@ final class PagingScenario {
                         "twilio/full" + ACCOUNT + "Calls.json",
                         "twilio/full" + ACCOUNT + "Calls/ID1.json",
                         "twilio/full" + ACCOUNT + "Messages/ID1.json",
+                        "twilio/key" + ACCOUNT + "Calls.json",
+                        "twilio/key" + ACCOUNT + "Calls/ID1.json",
                         "pushover/1/messages.json",
                         "pushover/1/receipts/ID1.json")) {
             list("firing", path, 0);
@@ -77,6 +80,7 @@ final class PagingScenario {
     void finish() {
         list("acknowledged", "pushover/1/receipts/ID1/cancel.json", 0);
         list("fetch", "calendar.ics", 0);
+        list("fetch", "calendar.ics/identified", 0);
         for (String line :
                 member.read("/api/tocsin/v1/schedules/primary/calendar.ics?person=ana")
                         .lines()
@@ -90,9 +94,17 @@ final class PagingScenario {
         builtInAlert("TocsinScheduleProblem");
     }
 
+    /// Call it before the metrics are read: some have a sample only while these alerts fire.
+    void awaitFailures() {
+        builtInAlert("TocsinPagingFailed", "receiver=unreachable");
+        builtInAlert("TocsinSourceSilent", "site=gone");
+    }
+
     /// Routes match the labels, and templates name the annotations.
-    private void builtInAlert(String name) {
-        JsonNode alert = member.await("/api/v2/alerts?filter=alertname=" + name, name).get(0);
+    private void builtInAlert(String name, String... matchers) {
+        var path = new StringJoiner("&filter=").add("/api/v2/alerts?filter=alertname=" + name);
+        List.of(matchers).forEach(path::add);
+        JsonNode alert = member.await(path.toString(), name).get(0);
         for (var label : alert.path("labels").properties()) {
             payloads.text("alert " + name, "label " + label.getKey(), label.getValue().asText());
         }

@@ -69,7 +69,7 @@ final class PayloadSurface {
             ObservedMember member, MockServices mocks, String status, String end, int attempts)
             throws IOException, MessagingException {
         int earlierRequests = mocks.requests.size();
-        int earlierMails = mocks.mails.size();
+        int earlierMails = mocks.smtp.mails().size();
         member.json("POST /api/v2/alerts", ALERT.formatted(end));
         member.await(
                 "/api/tocsin/v1/receivers",
@@ -85,7 +85,7 @@ final class PayloadSurface {
                 .skip(earlierRequests)
                 .filter(request -> request.url().getPath().matches(INTEGRATION_PATH))
                 .forEach(request -> request(status, request));
-        for (var mail : mocks.mails.stream().skip(earlierMails).toList()) {
+        for (var mail : mocks.smtp.mails().stream().skip(earlierMails).toList()) {
             var message =
                     new MimeMessage(null, new ByteArrayInputStream(mail.message().getBytes(UTF_8)));
             String section = "mail to " + message.getAllRecipients()[0] + " " + status;

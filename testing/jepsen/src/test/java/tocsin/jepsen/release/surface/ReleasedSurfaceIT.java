@@ -34,8 +34,7 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES =
-            Map.of("tocsin.rules.SampleSink$Receipt", "an implementation of SampleSink returns it");
+    private static final Map<String, String> NEW_TYPES = Map.of();
 
     @TempDir static Path offline;
     private static Build build;

@@ -34,6 +34,14 @@ final class RemoteMessages {
                         message(3, integer(1, 2), text(2, "load"), text(4, "Load."))));
     }
 
+    /// An `up` of the source `site="eu"`, and one that belongs to no source.
+    static byte[] scrapes(Instant time) {
+        byte[] up = concat(label("__name__", "up"), label("job", "node"));
+        byte[] sample = message(2, real(1, 1), integer(2, time.toEpochMilli()));
+        return compress(
+                concat(message(1, up, label("site", "eu"), sample), message(1, up, sample)));
+    }
+
     static byte[] read(Instant end) {
         return compress(
                 message(

@@ -1,0 +1,1 @@
+groups: [{name: sites, rules: [{alert: TargetDown, expr: up == 0}]}]
