@@ -60,8 +60,8 @@ final class AddedFeatures {
 
     /// Writes to each member, and waits until both have everything.
     ///
-    /// @param paged the alerts that have been delivered
-    void exchange(String phase, Cluster cluster, List<String> paged) {
+    /// @param delivered the number of notifications so far
+    void exchange(String phase, Cluster cluster, int delivered) {
         for (int i = 0; i < 2; i++) {
             Member member = cluster.member(i);
             String name = phase + i;
@@ -83,7 +83,7 @@ final class AddedFeatures {
                         assertVersions(member);
                         assertThat(series(member, "missed")).hasSize(missedSamples);
                         // Only the sender records this event.
-                        assertThat(deliveries(member)).isEqualTo(paged.size());
+                        assertThat(deliveries(member)).isEqualTo(delivered);
                         return metrics(member).contains("tocsin_sample_replication_complete 1.0");
                     });
         }
@@ -154,7 +154,7 @@ final class AddedFeatures {
         writeSample(peer, "__name__", "standby", "cluster", pair, "name", pair, "replica", "a");
     }
 
-    private static void writeSample(Member member, String... labels) {
+    static void writeSample(Member member, String... labels) {
         byte[] body = new WriteRequest().add(System.currentTimeMillis(), 1, labels).body();
         Http.postSamples(member.uri("/api/v1/write"), body).required();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Upgrades a cluster of a release one member at a time, then rolls one member back.
 @Tag("release")
@@ -62,16 +63,25 @@ final class RollingUpgradeIT {
     private final Map<String, String> pendingSince = new HashMap<>();
     private Optional<AddedFeatures> added = Optional.empty();
     private Optional<OnCallFeatures> onCall = Optional.empty();
+    private Optional<SourceFeatures> sources = Optional.empty();
+    private Optional<DeferredMail> mail = Optional.empty();
+
+    @AfterEach
+    void stopMailServer() throws IOException {
+        if (mail.isPresent()) {
+            mail.get().close();
+        }
+    }
 
     @Test
     void keepsStateAndPagesOnceFromTheNewestRelease() throws Exception {
-        upgradeAndRollBack("0.4.0");
+        upgradeAndRollBack("0.5.0");
     }
 
     /// Each release takes a build of its own, which CI has no time for.
     @Tag("soak")
     @ParameterizedTest(name = "from {0}")
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
     void keepsStateAndPagesOnceFromEveryRelease(String release) throws Exception {
         upgradeAndRollBack(release);
     }
@@ -81,14 +91,24 @@ final class RollingUpgradeIT {
             added = Optional.of(new AddedFeatures(TIMEOUT, !release.equals("0.2.0")));
         }
         var flags = new ArrayList<>(added.map(AddedFeatures::flags).orElse(List.of()));
+        if (!List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0").contains(release)) {
+            sources = Optional.of(new SourceFeatures(TIMEOUT));
+            mail = Optional.of(new DeferredMail(TIMEOUT));
+            flags.add(
+                    "--rules="
+                            + Files.writeString(
+                                    folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES));
+            paged.addAll(SourceFeatures.ALERTS);
+        }
         if (!List.of("0.1.0", "0.2.0", "0.3.0").contains(release)) {
             var features =
                     new OnCallFeatures(
                             TIMEOUT, List.of("Released", "Mixed", "Upgraded", "RolledBack"));
             onCall = Optional.of(features);
+            String settings =
+                    features.settings() + (sources.isPresent() ? SourceFeatures.SETTINGS : "");
             flags.add(
-                    "--tocsin.config="
-                            + Files.writeString(folder.resolve("tocsin.yml"), features.settings()));
+                    "--tocsin.config=" + Files.writeString(folder.resolve("tocsin.yml"), settings));
             paged.add(OnCallFeatures.ALERT);
         }
         Product product =
@@ -112,6 +132,7 @@ final class RollingUpgradeIT {
             Member a = cluster.member(0);
             Member b = cluster.member(1);
             cluster.start();
+            sources.ifPresent(features -> features.writeSamples(cluster));
             exchange("Released", cluster, sink);
             if (release.equals("0.1.0")) {
                 assertThat(a.folder().resolve("format-version")).doesNotExist();
@@ -134,8 +155,8 @@ final class RollingUpgradeIT {
             exchange("RolledBack", cluster, sink);
 
             // A duplicate would follow its original after the peer timeout and the next flush.
-            Instant lastPage = sink.pages().getLast().at();
-            Waiting.pause(Duration.between(Instant.now(), lastPage.plusSeconds(4)));
+            Waiting.pause(Duration.ofSeconds(4));
+            mail.ifPresent(DeferredMail::assertEachArrivedOnce);
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
                     .extracting(WebhookSink.NotifiedAlert::name)
@@ -146,9 +167,11 @@ final class RollingUpgradeIT {
 
     private String config(WebhookSink sink) {
         return CONFIG.formatted(
-                onCall.isPresent() ? OnCallFeatures.ROUTE : "",
+                (onCall.isPresent() ? OnCallFeatures.ROUTE : "")
+                        + (mail.isPresent() ? ", " + DeferredMail.ROUTE : ""),
                 sink.url(),
-                onCall.map(OnCallFeatures::receivers).orElse(""));
+                onCall.map(OnCallFeatures::receivers).orElse("")
+                        + mail.map(DeferredMail::receiver).orElse(""));
     }
 
     /// Restarts a member while its peer is paused, so that its state can only come from its disk.
@@ -162,6 +185,7 @@ final class RollingUpgradeIT {
     }
 
     private void stop(Member member, Member peer) {
+        mail.ifPresent(deferred -> deferred.send(member, peer));
         member.daemon().terminate();
         added.ifPresent(features -> features.writeMissedSample(peer));
     }
@@ -175,6 +199,7 @@ final class RollingUpgradeIT {
     /// Each member receives an alert that pages, and one that a silence from its peer mutes.
     private void exchange(String phase, Cluster cluster, WebhookSink sink) {
         Instant start = Instant.now();
+        mail.ifPresent(DeferredMail::endGreylisting);
         for (int i = 0; i < 2; i++) {
             Member member = cluster.member(i);
             String name = phase + i;
@@ -223,7 +248,10 @@ final class RollingUpgradeIT {
                             .allMatch(name -> sink.notificationCount(name, "firing") > 0);
                 });
         onCall.ifPresent(features -> features.awaitPages(cluster, sink));
-        added.ifPresent(features -> features.exchange(phase, cluster, paged));
+        added.ifPresent(
+                features -> features.exchange(phase, cluster, paged.size() + mailed().size()));
+        sources.ifPresent(features -> features.assertRulesRun(cluster, start));
+        mail.ifPresent(DeferredMail::awaitRetries);
         for (Member member : cluster.members()) {
             assertRulesRun(member, start);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
@@ -273,12 +301,24 @@ final class RollingUpgradeIT {
     }
 
     private static List<JsonNode> rules(Member member) {
-        return Http.get(member.uri("/api/v1/rules")).required().json().findParents("query");
+        return Http.get(member.uri("/api/v1/rules"))
+                .required()
+                .json()
+                .at("/data/groups")
+                .valueStream()
+                .filter(group -> !SourceFeatures.owns(group))
+                .flatMap(group -> group.path("rules").valueStream())
+                .toList();
+    }
+
+    private List<String> mailed() {
+        return mail.map(DeferredMail::alerts).orElse(List.of());
     }
 
     private void assertState(Member member) {
         assertThat(values(member, "/api/v2/alerts?silenced=false", "alertname"))
-                .containsExactlyInAnyOrderElementsOf(Set.copyOf(paged));
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(paged.stream().distinct(), mailed().stream()).toList());
         onCall.ifPresent(features -> features.assertState(member));
         assertThat(values(member, "/api/v2/alerts?active=false", "alertname"))
                 .containsExactlyInAnyOrderElementsOf(silenced);
