@@ -27,8 +27,11 @@ final class RuleDocuments {
             Pattern.compile("(?<=[\\n\\r])(%.*+\\R){0,8}+---(?!\\S)");
 
     private static final Pattern CONTENT = Pattern.compile("(?m)^(---)?+[ \\t\\uFEFF]*+[^\\s#%]");
+
+    /// Either key shows that a document is meant to have groups, even if the other is misspelt.
     private static final Pattern GROUPS_KEY =
-            Pattern.compile("(?m)^(---)?+[ {\"']*+groups[\"' ]*+:");
+            Pattern.compile("(?m)^(---)?+[ {\"']*+(groups|rules)[\"' ]*+:");
+
     private static final Pattern OPTIONAL_DURATION =
             Pattern.compile(".*groups\\[\\d+]\\.(interval|rules\\[\\d+]\\.for)");
 

@@ -172,4 +172,10 @@ class RuleDocumentsTest {
         read(groups);
         assertThat(problems.all()).hasSize(2);
     }
+
+    @Test
+    void aMisspeltGroupsKeyIsAnErrorOfItsDocument() {
+        assertThat(read(GROUPS + "\n---\ngrups:\n- name: h\n  rules: []")).hasSize(1);
+        assertThat(problems.recovered()).singleElement().asString().contains("grups");
+    }
 }

@@ -7,6 +7,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.yaml.Problems;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// vmalert's `%{NAME}`, which stands for an environment variable. Only the server's own rule files
 /// get its variables, because whoever writes a rule can read them.
@@ -41,8 +41,8 @@ public final class RuleVariables {
                 problems);
     }
 
-    /// Parses a file with the variables of this process. If only their values make it invalid, it
-    /// is read as Prometheus would read it, and the error is [recovered][Problems#recover].
+    /// Parses a file with the variables of this process. One whose value would make it invalid
+    /// stays as text, as for Prometheus, and that error is [recovered][Problems#recover].
     public static <T> T read(
             String file, String text, BiFunction<String, Problems, T> parser, Problems problems) {
         return read(file, text, System.getenv(), parser, problems);
@@ -58,22 +58,24 @@ public final class RuleVariables {
         if (expanded.equals(text) || isValid(expanded, parser) || !isValid(text, parser)) {
             return parser.apply(expanded, problems);
         }
-        // The parser's errors could quote a secret value.
-        String names =
+        var usable = new HashMap<String, String>();
+        List<String> names =
                 VARIABLE.matcher(text)
                         .results()
-                        .filter(found -> variables.containsKey(found.group(1)))
-                        .map(MatchResult::group)
+                        .map(found -> found.group(1))
+                        .filter(variables::containsKey)
                         .distinct()
-                        .collect(Collectors.joining(" or "));
-        problems.recover(
-                new Problems.Problem(
-                        file,
-                        0,
-                        "",
-                        "all variables stay as text, because the file is invalid with the value of "
-                                + names));
-        return parser.apply(text, problems);
+                        .toList();
+        for (String name : names) {
+            usable.put(name, variables.getOrDefault(name, ""));
+            if (!isValid(expand(file, text, usable, new Problems()), parser)) {
+                usable.remove(name);
+                // The parser's errors could quote a secret value.
+                String error = "the value of %{" + name + "} is invalid here, so it stays as text";
+                problems.recover(new Problems.Problem(file, 0, "", error));
+            }
+        }
+        return parser.apply(expand(file, text, usable, new Problems()), problems);
     }
 
     private static <T> boolean isValid(String text, BiFunction<String, Problems, T> parser) {

@@ -50,12 +50,12 @@ class RuleVariablesTest {
         var groups =
                 RuleVariables.read(
                         "r.yml",
-                        "groups: [{name: '%{A}'}]",
-                        Map.of("A", "it's secret"),
+                        "groups: [{name: '%{A} %{B}'}]",
+                        Map.of("A", "it's secret", "B", "b"),
                         (text, found) -> RuleFile.read("r.yml", text, _ -> {}, found),
                         problems);
 
-        assertThat(groups.getFirst().name()).isEqualTo("%{A}");
+        assertThat(groups.getFirst().name()).isEqualTo("%{A} b");
         assertThat(problems.report()).isEmpty();
         assertThat(problems.recovered())
                 .singleElement()
