@@ -8,3 +8,5 @@ if ! [[ $(mvn -B --version 2>/dev/null) =~ Apache\ Maven\ (3\.([89]|[1-9][0-9])|
   maven_home=$("$(dirname "${BASH_SOURCE[0]}")/install" maven) || return
   PATH=$maven_home/bin:$PATH
 fi
+# Without such a locale, Java loses non-ASCII characters in file names, arguments and calls of native libraries.
+[ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8

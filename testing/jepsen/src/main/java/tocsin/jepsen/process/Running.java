@@ -23,7 +23,8 @@ public interface Running extends AutoCloseable {
     /// Sends a signal by its name; nothing happens when it does not run.
     default void signal(String signal) {
         if (isAlive()) {
-            Commands.run(List.of("kill", "-" + signal, Long.toString(pid())));
+            // A minimal system has only the shell's builtin.
+            Commands.run(List.of("bash", "-c", "kill -" + signal + " " + pid()));
         }
     }
 
