@@ -60,14 +60,6 @@ public final class AlertMerge {
         return posted.startsAt().isAfter(known.updatedAt());
     }
 
-    /// Whether `posted` is a later occurrence that began before the resolution of `known` arrived.
-    /// [#of] would then join it with the versions of `known` that other members have left behind.
-    static boolean isBackdatedOccurrence(Alert known, Alert posted) {
-        return known.isResolved(known.updatedAt())
-                && posted.startsAt().isAfter(known.startsAt())
-                && !isNewOccurrence(known, posted);
-    }
-
     /// Whether other members' versions of `known` could still be firing once `posted` has passed
     /// its retention. The alert would then return at the next start.
     static boolean endsMuchSooner(Alert known, Alert posted) {

@@ -260,7 +260,7 @@ public final class AlertStore {
                         ? posted
                         : AlertMerge.onto(before.alert(), withinMemory(before, posted));
         if (before != null
-                && (AlertMerge.isBackdatedOccurrence(before.alert(), merged)
+                && (before.wouldAlter(self, merged, now)
                         || AlertMerge.endsMuchSooner(before.alert(), merged))) {
             replaceOthers(before, merged, writes);
         }

@@ -39,6 +39,19 @@ class AlertVersions {
         }
     }
 
+    /// Whether the versions that other sources have left behind would change the times of this one.
+    /// Its writer has merged them already, in the order of their arrival.
+    final boolean wouldAlter(String from, Alert version, Instant now) {
+        if (several == null && from.equals(source)) {
+            return false;
+        }
+        var versions = new HashMap<>(several == null ? Map.of(source, merged()) : several);
+        versions.put(from, version);
+        Alert result = AlertMerge.of(versions.values(), now);
+        return !result.startsAt().equals(version.startsAt())
+                || !result.endsAt().equals(version.endsAt());
+    }
+
     /// The sources that have a version.
     final List<String> sources() {
         if (several != null) {

@@ -18,6 +18,7 @@ import tocsin.notify.Notifications;
 import tocsin.notify.Outcome;
 import tocsin.notify.Peers;
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -51,6 +52,14 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Groups that peers flushed before this member opened. It may be first in their send order.
     private final Set<GroupKey> missed = new HashSet<>();
 
+    /// How an alert comes to be placed in its groups.
+    private enum Origin {
+        POSTED_HERE,
+        POSTED_TO_PEER,
+        /// It was recovered, repaired from a peer, or is placed again.
+        STORED
+    }
+
     /// Dependencies.
     ///
     /// @param told finds alerts that still need a resolved notification
@@ -82,7 +91,7 @@ public final class Dispatcher implements AlertStore.Listener {
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
-        parts.alerts().forEach(alert -> place(alert, false, PreReloadState.NOTHING));
+        parts.alerts().forEach(alert -> place(alert, Origin.STORED, PreReloadState.NOTHING));
     }
 
     /// Calls the listener with an expired alert just before each of its groups flushes it.
@@ -106,11 +115,14 @@ public final class Dispatcher implements AlertStore.Listener {
         heldEnd = end;
     }
 
-    /// Starts flushing. Overdue groups are flushed at once.
+    /// Starts flushing. Overdue groups are flushed at once, and their intervals count from then.
     public void open() {
         List.copyOf(groups.values()).forEach(this::regroup);
         open = true;
-        groups.values().forEach(this::arm);
+        for (Group group : groups.values()) {
+            group.state(group.state().notBefore(parts.loop().now()));
+            arm(group);
+        }
         missed.forEach(id -> {
             Group group = groups.get(id);
             if (group != null) {
@@ -142,7 +154,7 @@ public final class Dispatcher implements AlertStore.Listener {
                     Fingerprint id = alert.alert().fingerprint();
                     place(
                             alert,
-                            false,
+                            Origin.STORED,
                             new PreReloadState(
                                     held.getOrDefault(id, Set.of()), Optional.of(oldTree)));
                 });
@@ -180,7 +192,19 @@ public final class Dispatcher implements AlertStore.Listener {
 
     @Override
     public void changed(Tracked alert, boolean here) {
-        place(alert, here, PreReloadState.NOTHING);
+        Origin origin =
+                here
+                        ? Origin.POSTED_HERE
+                        : wasJustPosted(alert.alert()) ? Origin.POSTED_TO_PEER : Origin.STORED;
+        place(alert, origin, PreReloadState.NOTHING);
+    }
+
+    private boolean wasJustPosted(Alert alert) {
+        return open
+                && Duration.between(alert.updatedAt(), parts.loop().now())
+                                .abs()
+                                .compareTo(Replication.CLOCKS_APART)
+                        < 0;
     }
 
     /// A resolved alert stays in its groups until it is notified, unless it was recovered from a
@@ -202,13 +226,13 @@ public final class Dispatcher implements AlertStore.Listener {
         for (Fingerprint id : notified) {
             Tracked known = parts.alerts().tracked(id);
             if (known != null && known.alert().isResolved(now)) {
-                place(known, false, PreReloadState.NOTHING);
+                place(known, Origin.STORED, PreReloadState.NOTHING);
             }
         }
     }
 
     /// Adds an alert to the groups of its routes.
-    private void place(Tracked tracked, boolean here, PreReloadState before) {
+    private void place(Tracked tracked, Origin origin, PreReloadState before) {
         Instant now = parts.loop().now();
         Alert alert = tracked.alert();
         boolean homeless = false;
@@ -223,7 +247,7 @@ public final class Dispatcher implements AlertStore.Listener {
                     && !before.held().contains(id)
                     && (group == null || !group.has(alert.fingerprint()))
                     && (before.wasFlushed(alert, route)
-                            || !joinsWhenResolved(alert, route, labels, here))) {
+                            || !joinsWhenResolved(alert, route, labels, origin))) {
                 continue;
             }
             if (group == null) {
@@ -232,7 +256,7 @@ public final class Dispatcher implements AlertStore.Listener {
                     homeless = true;
                     continue;
                 }
-                group = begin(route, labels, alert, here);
+                group = begin(route, labels, alert, origin == Origin.POSTED_HERE);
             }
             if (open && !before.held().contains(id) && group.isNewButForHolds(alert, heldEnd)) {
                 flushAsNew(group, alert);
@@ -273,15 +297,16 @@ public final class Dispatcher implements AlertStore.Listener {
                     && !parts.notifications()
                             .groupLabels(group.route(), alert)
                             .equals(group.labels())) {
-                place(known, false, PreReloadState.NOTHING);
+                place(known, Origin.STORED, PreReloadState.NOTHING);
             }
         }
     }
 
-    /// A resolved alert that was just posted joins its group, as in Alertmanager. A recovered or
-    /// replicated one joins only if it was notified.
-    private boolean joinsWhenResolved(Alert alert, Route route, Labels labels, boolean here) {
-        return here
+    /// A resolved alert that was just posted joins its group, as in Alertmanager. It does so on
+    /// every member, or their groups would end at different times. A stored one joins only if it
+    /// was notified.
+    private boolean joinsWhenResolved(Alert alert, Route route, Labels labels, Origin origin) {
+        return origin != Origin.STORED
                 || parts.told()
                         .isOwed(route.groupKey(labels), route.receiver(), alert.fingerprint());
     }
@@ -304,7 +329,8 @@ public final class Dispatcher implements AlertStore.Listener {
     private Group begin(Route route, Labels labels, Alert alert, boolean here) {
         GroupKey id = GroupKey.of(route, labels);
         Optional<GroupState> known = parts.states().get(id);
-        Optional<GroupState> current = known.filter(found -> !found.ended());
+        Optional<GroupState> current =
+                known.filter(found -> !found.ended() && !(open && found.wasAbandonedBefore(alert)));
         GroupState state = current.orElseGet(() -> GroupState.first(route, alert, known));
         boolean isNew = state.version() == 1 || current.isEmpty();
         var group = new Group(route, labels, state, isNew);
@@ -358,7 +384,7 @@ public final class Dispatcher implements AlertStore.Listener {
         if (group == null || state.ended()) {
             return;
         }
-        if (state.version() < group.state().version()) {
+        if (group.state().supersedes(state)) {
             parts.loop().execute(() -> republish(group));
         }
         if (!state.supersedes(group.state())) {
@@ -462,7 +488,10 @@ public final class Dispatcher implements AlertStore.Listener {
     public void revive(Set<String> groupKeys, List<Alert> needsResolution) {
         for (Alert alert : needsResolution) {
             Tracked known = parts.alerts().tracked(alert.fingerprint());
-            place(known == null ? new Tracked(alert) : known, false, PreReloadState.NOTHING);
+            place(
+                    known == null ? new Tracked(alert) : known,
+                    Origin.STORED,
+                    PreReloadState.NOTHING);
         }
         groupKeys.stream()
                 .flatMap(key -> groups.withKey(key).stream())
@@ -474,7 +503,12 @@ public final class Dispatcher implements AlertStore.Listener {
         groups.remove(group.id());
         parts.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();
-        if (rank(group) == 0) {
+        // The first in rank may never have had the group, so whoever finds its timer running ends
+        // it.
+        if (parts.states()
+                .get(group.id())
+                .filter(shared -> !shared.ended() && shared.version() <= last.version())
+                .isPresent()) {
             parts.states()
                     .put(group.id(), new GroupState(last.version() + 1, last.nextFlush(), true));
         }

@@ -24,6 +24,16 @@ public record GroupState(long version, Instant nextFlush, boolean ended) {
         return new GroupState(ended.map(GroupState::version).orElse(0L) + 1, first, false);
     }
 
+    /// Whether no member ran this timer when an alert arrived. Releases up to 0.5.0 leave such
+    /// timers behind, and so does a reload that removes a route.
+    boolean wasAbandonedBefore(Alert alert) {
+        return nextFlush.plus(Replication.CLOCKS_APART).isBefore(alert.updatedAt());
+    }
+
+    GroupState notBefore(Instant earliest) {
+        return nextFlush.isBefore(earliest) ? new GroupState(version, earliest, ended) : this;
+    }
+
     /// Limits the next flush to the route's intervals. A later one comes from a clock that was
     /// ahead, and would stall the group.
     GroupState clamped(Route route, Instant now) {

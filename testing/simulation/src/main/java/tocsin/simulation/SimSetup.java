@@ -9,6 +9,11 @@ import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
+import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
+import tocsin.notify.Receiver;
 import tocsin.oncall.internal.Calendars;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
@@ -31,10 +36,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -90,6 +97,38 @@ final class SimSetup {
     /// The time that one step of a rule evaluation takes.
     Function<RandomGenerator, Duration> evaluationTime =
             random -> Duration.ofMillis(random.nextLong(10));
+
+    /// Makes every integration deliver to a listener, which also gets the sending member's name.
+    void deliverTo(BiConsumer<String, Notification> listener) {
+        notifiers =
+                (member, routing) -> {
+                    Notifier notifier =
+                            sent -> {
+                                listener.accept(member, sent);
+                                return new Delivery.Delivered(Map.of(), "ok");
+                            };
+                    PipelineConfig pipeline = routing.pipeline();
+                    return pipeline.withReceivers(
+                            pipeline.receivers().stream()
+                                    .map(each -> withNotifier(each, notifier))
+                                    .toList());
+                };
+    }
+
+    private static Receiver withNotifier(Receiver receiver, Notifier notifier) {
+        var integrations = new ArrayList<Integration>();
+        for (Integration each : receiver.integrations()) {
+            integrations.add(
+                    new Integration(
+                            each.name(),
+                            each.index(),
+                            each.sendResolved(),
+                            each.closesIncidents(),
+                            each.settings(),
+                            notifier));
+        }
+        return new Receiver(receiver.name(), integrations);
+    }
 
     /// Parses `alertmanager.yml`, `tocsin.yml` and one rule file.
     static Configuration configuration(String routes, String own, String rules) {
