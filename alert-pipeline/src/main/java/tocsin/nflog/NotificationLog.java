@@ -33,6 +33,10 @@ public final class NotificationLog {
     /// undeliverable for this long.
     public static final Duration REMEMBERED = Duration.ofDays(30);
 
+    /// An entry outlasts the lease under which it was sent. A lease without an entry puts its
+    /// alerts in doubt, and their next blip would be notified.
+    private static final Duration MIN_RETENTION = Duration.ofMinutes(65);
+
     private final ReplicatedMap<LogKey, SharedEntry> map;
     private final EventLoop loop;
     private final Duration retention;
@@ -224,7 +228,7 @@ public final class NotificationLog {
     private SharedEntry next(Basis basis, LogEntry entry, Duration repeatInterval) {
         Duration kept =
                 entry.awaited().isEmpty()
-                        ? shortRetention(repeatInterval)
+                        ? longer(shortRetention(repeatInterval), MIN_RETENTION)
                         : shortRetention(repeatInterval).plus(longer(retention, REMEMBERED));
         return basis.followedBy(entry.until(loop.now().plus(kept)));
     }

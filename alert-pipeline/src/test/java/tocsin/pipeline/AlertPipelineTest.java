@@ -22,6 +22,19 @@ final class AlertPipelineTest {
     private final World world = new World();
 
     @Test
+    void theIntervalCountsFromTheFlushAfterAStartDelay() {
+        world.settling = Duration.ofSeconds(35);
+        var a = world.start("a");
+        a.post(world.firing("Down", "1"));
+        world.advance(36);
+        a.post(world.firing("Down", "2"));
+        world.advance(60);
+        assertThat(world.sent)
+                .containsExactly(
+                        "35s pager, first notification: +1", "65s pager, new alerts added: +1 +2");
+    }
+
+    @Test
     void aGroupIsSentOnceAfterGroupWait() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
@@ -303,8 +316,8 @@ final class AlertPipelineTest {
         assertThat(world.sent.stream().filter(sent -> sent.contains("pager")))
                 .containsExactly(
                         "10s pager, first notification: +1",
-                        "14415s pager, first notification: +1",
-                        "14440s pager, all alerts resolved: -1");
+                        "14425s pager, first notification: +1",
+                        "14455s pager, all alerts resolved: -1");
     }
 
     @Test

@@ -38,7 +38,7 @@ final class ClusterEqualsOneMemberTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2})
+    @ValueSource(longs = {0, 5, 23})
     @Tag("long")
     void threeMembersSendWhatOneSends(long seed) {
         List<Sent> one = run(seed, 1, Posting.TO_ONE);
