@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
@@ -168,8 +169,9 @@ public final class AlertStore {
             if (before != null && !held.isEmpty()) {
                 endHoldForUpdate(before);
             }
+            boolean redated = before != null && redate(before);
             Alert alert = before == null ? each : AlertMerge.after(before.alert(), each, now);
-            if (before == null || !refreshed(before, alert)) {
+            if (before == null || redated || !refreshed(before, alert)) {
                 rejected += write(before, alert, fromRule, writes, written) ? 0 : 1;
                 continue;
             }
@@ -216,6 +218,7 @@ public final class AlertStore {
             return known.get(alert.fingerprint()) != null;
         }
         release(alert.fingerprint());
+        redate(before);
         Alert old = before.alert();
         Instant earliest = old.updatedAt().plusMillis(1);
         Alert version =
@@ -369,6 +372,7 @@ public final class AlertStore {
         Alert fromWritten = entry.merged();
         entry.alert(
                 entry.alert().updatedAt().isAfter(fromWritten.updatedAt())
+                                && !Instants.isFromFuture(entry.alert().updatedAt(), now)
                         ? AlertMerge.of(List.of(fromWritten, entry.alert()), now)
                         : fromWritten);
         deferredExpiry.persistedChanged(entry);
@@ -461,6 +465,53 @@ public final class AlertStore {
         if (real != null) {
             Instant now = loop.now();
             entry.alert(real.isResolved(now) ? real.endingAt(now.plusMillis(1)) : real);
+        }
+    }
+
+    /// Prepares for an update of an alert that a clock has dated in the future, and returns whether
+    /// it was one. The update continues its occurrence, but inherits neither its date nor its end.
+    private boolean redate(Tracked entry) {
+        Instant now = loop.now();
+        boolean wrong = Instants.isFromFuture(entry.alert().updatedAt(), now);
+        if (wrong) {
+            entry.alert(cutAt(entry.alert(), now.plusMillis(1)).heardAt(now));
+        }
+        return wrong;
+    }
+
+    private static Alert cutAt(Alert alert, Instant end) {
+        return new Alert(
+                alert.labels(),
+                alert.annotations(),
+                Instants.earlier(alert.startsAt(), end),
+                Instants.earlier(alert.endsAt(), end),
+                end,
+                alert.generatorUrl(),
+                alert.timedOut(),
+                alert.offsets());
+    }
+
+    /// Call it when the clock may have been set back. Alerts that had seemed to expire return to
+    /// their groups. One that is dated in the future ends after its lifetime, unless it is sent
+    /// again.
+    public void clockSetBack() {
+        Instant now = loop.now();
+        for (Alert alert : select(each -> !each.alert().isResolved(now))) {
+            if (Instants.isFromFuture(alert.updatedAt(), now)) {
+                loop.after(
+                        Duration.between(alert.updatedAt(), alert.endsAt()).abs(),
+                        () -> endIfFromFuture(alert));
+            } else {
+                Optional.ofNullable(tracked(alert.fingerprint()))
+                        .ifPresent(entry -> notifyListeners(entry, false));
+            }
+        }
+    }
+
+    private void endIfFromFuture(Alert alert) {
+        if (alert.equals(get(alert.fingerprint()))
+                && Instants.isFromFuture(alert.updatedAt(), loop.now())) {
+            replace(cutAt(alert, loop.now()));
         }
     }
 

@@ -49,7 +49,8 @@ class AlertVersions {
         versions.put(from, version);
         Alert result = AlertMerge.of(versions.values(), now);
         return !result.startsAt().equals(version.startsAt())
-                || !result.endsAt().equals(version.endsAt());
+                || !result.endsAt().equals(version.endsAt())
+                || !result.updatedAt().equals(version.updatedAt());
     }
 
     /// The sources that have a version.

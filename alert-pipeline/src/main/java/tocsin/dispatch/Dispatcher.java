@@ -5,7 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
-import tocsin.cluster.RendezvousHash;
+import tocsin.duration.internal.Instants;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
@@ -367,12 +367,8 @@ public final class Dispatcher implements AlertStore.Listener {
     private void arm(Group group) {
         if (open) {
             Instant now = parts.loop().now();
-            GroupState clamped = group.state().clamped(group.route(), now);
-            if (!clamped.equals(group.state())) {
-                group.state(clamped);
-                parts.states().put(group.id(), clamped);
-            }
-            Duration left = Duration.between(now, clamped.nextFlush());
+            group.state(group.state().clamped(group.route(), now));
+            Duration left = Duration.between(now, group.state().nextFlush());
             group.arm(parts.loop().after(left, () -> due(group)));
         }
     }
@@ -415,18 +411,14 @@ public final class Dispatcher implements AlertStore.Listener {
         if (groups.get(group.id()) != group) {
             return;
         }
-        Instant nominal = group.state().nextFlush();
+        Instant nominal = Instants.unlessFromFuture(group.state().nextFlush(), parts.loop().now());
         GroupState next = next(group, nominal, parts.loop().now());
         group.state(next);
-        if (rank(group) == 0) {
+        if (parts.peers().rank(group.key()) == 0) {
             parts.states().put(group.id(), next);
         }
         arm(group);
         flush(group, nominal);
-    }
-
-    private int rank(Group group) {
-        return RendezvousHash.rank(parts.peers().telling(), parts.peers().self(), group.key());
     }
 
     /// The next flush on the group's schedule. Missed flushes are skipped.

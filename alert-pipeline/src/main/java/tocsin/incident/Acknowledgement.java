@@ -1,6 +1,7 @@
 package tocsin.incident;
 
 import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
@@ -26,7 +27,10 @@ public record Acknowledgement(
         boolean withdrawn) {
     /// Whether it is in force for an alert.
     public boolean holds(Alert alert, Instant now) {
-        return !withdrawn && now.isBefore(until) && !alert.startsAt().isAfter(episode);
+        return !withdrawn
+                && !Instants.isFromFuture(at, now)
+                && now.isBefore(until)
+                && !alert.startsAt().isAfter(episode);
     }
 
     /// The author, expiry and comment as text.

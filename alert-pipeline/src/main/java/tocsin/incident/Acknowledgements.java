@@ -3,6 +3,7 @@ package tocsin.incident;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.NotificationLog;
@@ -115,6 +116,7 @@ public final class Acknowledgements {
     /// When an alert's acknowledgement will end, or has ended.
     Optional<Instant> end(Fingerprint id) {
         return map.get(id)
+                .filter(ack -> !Instants.isFromFuture(ack.at(), loop.now()))
                 .filter(ack ->
                         ack.withdrawn() || !ack.until().isAfter(loop.now()) || !hasRefired(id, ack))
                 .map(ack -> ack.withdrawn() ? ack.at() : ack.until());

@@ -1,6 +1,7 @@
 package tocsin.incident;
 
 import tocsin.alert.Alert;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.GroupFlush;
@@ -121,6 +122,7 @@ final class StepTimers {
                                         .filter(alert -> alert.startsAt().isAfter(lapsed))
                                         .isPresent());
         adoptMoved(flush, since);
+        since.replaceAll((_, first) -> Instants.unlessFromFuture(first, start));
         flush.firing().forEach(id -> since.putIfAbsent(id, start));
         since.keySet().forEach(id -> acks.endIfRefired(id, start));
         since.keySet().removeAll(flush.muted());

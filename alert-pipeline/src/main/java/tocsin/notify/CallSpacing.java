@@ -1,6 +1,5 @@
 package tocsin.notify;
 
-import tocsin.cluster.RendezvousHash;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.Pause;
 import tocsin.outbox.Pauses;
@@ -84,7 +83,7 @@ final class CallSpacing {
     }
 
     private Duration rankDelay() {
-        return peerTimeout.multipliedBy(RendezvousHash.rank(peers.telling(), peers.self(), phone));
+        return peerTimeout.multipliedBy(peers.rank(phone));
     }
 
     void reserve() {

@@ -6,7 +6,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.cluster.RendezvousHash;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
 import tocsin.receipt.internal.DeferredRecipients;
@@ -173,7 +172,7 @@ final class DeferredRetries {
                 && !peers.isStandby()
                 && (peers.live().contains(writer)
                         ? writer.equals(peers.self())
-                        : RendezvousHash.rank(peers.telling(), peers.self(), key.group()) == 0);
+                        : peers.rank(key.group()) == 0);
     }
 
     private void retried(LogKey key, Notification sent, Delivery result) {

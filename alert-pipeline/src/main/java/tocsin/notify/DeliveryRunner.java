@@ -140,8 +140,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                             : pending.replan(integration);
         }
         renderedTarget = null;
+        Instant now = store.loop().now();
+        if (Instants.isFromFuture(state.retry().since(), now)) {
+            state = new DeliveryState(state.phase(), new RetryState(now, state.retry().attempts()));
+        }
         DeliveryState before = state;
-        DeliveryMachine.Step step = DeliveryMachine.step(before, event, store.loop().now(), this);
+        DeliveryMachine.Step step = DeliveryMachine.step(before, event, now, this);
         state = step.state();
         closed =
                 state.phase() instanceof DeliveryState.Idle

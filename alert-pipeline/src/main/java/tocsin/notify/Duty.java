@@ -32,9 +32,20 @@ public final class Duty implements Peers {
         write(status);
     }
 
-    /// Announces this member as ready.
+    /// Announces this member as ready, except while its clock is wrong.
     public void begin() {
-        write(new Shift(true, loop.now(), status.routes()));
+        announce();
+        // The announcement expires, and a member without one counts as ready.
+        watch(() ->
+                loop.surely(() -> {
+                    if (statuses.get(self()).map(Shift::begun).orElse(true) == hasWrongClock()) {
+                        announce();
+                    }
+                }));
+    }
+
+    private void announce() {
+        write(new Shift(!hasWrongClock(), loop.now(), status.routes()));
     }
 
     /// Announces a new routing tree.
@@ -117,6 +128,11 @@ public final class Duty implements Peers {
     @Override
     public boolean isInformed() {
         return peers.isInformed();
+    }
+
+    @Override
+    public boolean hasWrongClock() {
+        return peers.hasWrongClock();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import tocsin.cluster.ClusterView;
+import tocsin.cluster.RendezvousHash;
 
 import java.util.List;
 
@@ -16,6 +17,12 @@ public interface Peers extends ClusterView {
     /// be among them.
     default List<String> telling() {
         return live();
+    }
+
+    /// The number of ready members that precede this one for a key. One with a wrong clock is last.
+    default int rank(String key) {
+        List<String> ready = telling();
+        return hasWrongClock() ? ready.size() : RendezvousHash.rank(ready, self(), key);
     }
 
     /// Whether a member has just become ready to send, or is about to. Delivery no longer depends
@@ -64,6 +71,11 @@ public interface Peers extends ClusterView {
             @Override
             public boolean isInformed() {
                 return cluster.isInformed();
+            }
+
+            @Override
+            public boolean hasWrongClock() {
+                return cluster.hasWrongClock();
             }
 
             @Override

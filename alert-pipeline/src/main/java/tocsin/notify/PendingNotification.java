@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.Basis;
 import tocsin.nflog.LogKey;
@@ -189,6 +190,15 @@ final class PendingNotification {
 
     /// A notification from before this time is repeated, for its age or for an escalation step.
     private Instant repeatBefore(List<PendingFlush> active, Instant lastSent) {
+        // Nobody knows the age of an entry from the future. Only its writer repeats it, or two
+        // members
+        // whose clocks disagree would take turns for ever.
+        if (Instants.isFromFuture(lastSent, store.loop().now())
+                && !store.leases().isLivePeer(store.log().writer(key))) {
+            return repeatBefore(active, Instant.MIN).isAfter(Instant.MIN)
+                    ? Instant.MAX
+                    : Instant.MIN;
+        }
         Instant latest = Instant.MIN;
         for (PendingFlush each : active) {
             Flush flush = each.flush();

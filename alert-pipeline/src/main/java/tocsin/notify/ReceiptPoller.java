@@ -4,7 +4,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.Place;
@@ -147,7 +146,7 @@ final class ReceiptPoller {
     private boolean isOwn(Receipt receipt) {
         return peers.live().contains(receipt.sender())
                 ? receipt.sender().equals(peers.self())
-                : RendezvousHash.rank(peers.telling(), peers.self(), receipt.key()) == 0;
+                : peers.rank(receipt.key()) == 0;
     }
 
     private Optional<Request> request(Receipt receipt) {

@@ -1,7 +1,7 @@
 package tocsin.notify;
 
 import tocsin.cluster.ClusterTiming;
-import tocsin.cluster.RendezvousHash;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
@@ -76,8 +76,7 @@ final class SendLeases {
     /// All integrations of a group share one order. During a rollout an index can mean different
     /// integrations on different members, and one could otherwise be skipped by both.
     int rank(LogKey key) {
-        return RendezvousHash.rank(
-                peers.telling(), peers.self(), phones.apply(key).orElse(key.group()));
+        return peers.rank(phones.apply(key).orElse(key.group()));
     }
 
     /// @param since when the notification became due
@@ -86,6 +85,7 @@ final class SendLeases {
         Optional<PeerWait.LeaseHeld> held =
                 ofLivePeer(key)
                         .filter(lease -> lease.until().isAfter(loop.now()))
+                        .filter(lease -> !Instants.isFromFuture(lease.until(), loop.now()))
                         .map(lease -> new PeerWait.LeaseHeld(lease.holder(), lease.until()));
         return new PeerWaitPolicy(
                 timing,
@@ -117,6 +117,10 @@ final class SendLeases {
                 .filter(lease ->
                         log.stamp(key).filter(at -> at.compareTo(lease.stamp()) >= 0).isEmpty())
                 .map(Versioned::value);
+    }
+
+    boolean isLivePeer(String member) {
+        return !member.equals(peers.self()) && peers.live().contains(member);
     }
 
     boolean isLastHolder(LogKey key) {
@@ -200,7 +204,7 @@ final class SendLeases {
     }
 
     private Optional<Claim> ofLivePeer(LogKey key) {
-        return map.get(key).filter(lease -> !isOwn(lease) && peers.live().contains(lease.holder()));
+        return map.get(key).filter(lease -> isLivePeer(lease.holder()));
     }
 
     private boolean isOwn(Claim lease) {

@@ -3,6 +3,7 @@ package tocsin.pipeline;
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.cluster.ClusterTiming;
+import tocsin.duration.internal.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.loop.Heartbeat;
 import tocsin.notify.Duty;
@@ -53,7 +54,11 @@ final class AlertExpiryGrace {
             }
         });
         renew();
-        beat(new Heartbeat(loop));
+        if (!alerts.select(each -> Instants.isFromFuture(each.alert().updatedAt(), loop.now()))
+                .isEmpty()) {
+            alerts.clockSetBack();
+        }
+        beat(new Heartbeat(loop), loop.now());
     }
 
     private void renew() {
@@ -68,11 +73,15 @@ final class AlertExpiryGrace {
                 now.plus(resolveTimeout.get()));
     }
 
-    private void beat(Heartbeat heart) {
+    private void beat(Heartbeat heart, Instant last) {
+        Instant now = loop.now();
         if (heart.isMissed()) {
             renew();
+        } else if (Instants.isFromFuture(last, now)) {
+            recovery.resumed();
+            alerts.clockSetBack();
         }
         heart.beat();
-        loop.after(CHECK_INTERVAL, () -> beat(heart));
+        loop.after(CHECK_INTERVAL, () -> beat(heart, now));
     }
 }

@@ -39,8 +39,8 @@ final class RefreshInMemoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 5})
-    void aResolutionWinsWithinTheToleratedSkew(int secondsAhead) {
+    @ValueSource(ints = {0, 5, 81})
+    void aResolutionWinsWithinTheToleratedSkewAndAgainstAWrongClock(int secondsAhead) {
         refresh(secondsAhead);
         resolve();
         assertThat(resolved()).containsExactly(true, true);
@@ -48,7 +48,7 @@ final class RefreshInMemoryTest {
 
     @Test
     void aRefreshByAFastClockWinsOnBothUntilTheResolutionIsRepeated() {
-        refresh(81);
+        refresh(51);
         Instant end = loop.now();
         resolve();
         assertThat(resolved()).containsExactly(false, false);

@@ -41,6 +41,8 @@ final class AntiEntropy<K, V> {
     interface Replica<K> {
         String map();
 
+        long systemMillis();
+
         void send(String peer, Frame frame);
 
         /// The queue of a live peer, otherwise null.
@@ -81,7 +83,7 @@ final class AntiEntropy<K, V> {
                         horizon,
                         digest.root(),
                         digest.count(),
-                        loop.now().toEpochMilli(),
+                        replica.systemMillis(),
                         answer,
                         hasAuthority()));
     }

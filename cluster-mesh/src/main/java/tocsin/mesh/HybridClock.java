@@ -1,5 +1,6 @@
 package tocsin.mesh;
 
+import tocsin.duration.internal.Instants;
 import tocsin.replica.Stamp;
 
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// maps of a member share it. Thread-safe.
 ///
 /// Timestamps far in the future are counted but not followed, so that one bad clock does not
-/// spread.
+/// spread. After its own wall time was set back that far, it starts again from there.
 ///
 /// See Kulkarni et al., *Logical Physical Clocks and Consistent Snapshots* (2014).
 final class HybridClock {
@@ -24,7 +25,8 @@ final class HybridClock {
     /// Returns a timestamp above all observed ones and above `over`.
     Stamp next(long wallMillis, long over) {
         long wall = Stamp.of(wallMillis, 0, member).hlc();
-        long next = last.updateAndGet(before -> Math.max(before + 1, wall));
+        long limit = Stamp.of(wallMillis + Instants.WRONG_CLOCK.toMillis(), 0, member).hlc();
+        long next = last.updateAndGet(before -> before > limit ? wall : Math.max(before + 1, wall));
         return new Stamp(Math.max(next, over + 1), member);
     }
 

@@ -331,8 +331,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 queues.pump(from, store::encoded);
             }
             case Frame.Root root -> {
-                long ahead = root.wallMillis() - loop.now().toEpochMilli();
-                with.skews().observe(from, ahead);
+                with.skews().observe(from, root.wallMillis(), loop);
                 if (antiEntropy.received(from, root)) {
                     metrics.repairs.labelValues(schema.name()).inc();
                 }
@@ -534,6 +533,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         @Override
         public String map() {
             return schema.name();
+        }
+
+        @Override
+        public long systemMillis() {
+            return with.skews().systemMillis(loop);
         }
 
         @Override

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -48,12 +49,32 @@ public final class Mesh implements Replication, AutoCloseable {
 
     /// A mesh over these links, with no maps yet.
     public Mesh(Links links, LogStores logs, MeshTiming timing, PrometheusRegistry registry) {
+        this(links, logs, timing, registry, Optional.empty());
+    }
+
+    /// The same for loops that read their time from `wall`, which the peers then correct.
+    public Mesh(
+            Links links,
+            LogStores logs,
+            MeshTiming timing,
+            PrometheusRegistry registry,
+            ClusterClock wall) {
+        this(links, logs, timing, registry, Optional.of(wall));
+    }
+
+    private Mesh(
+            Links links,
+            LogStores logs,
+            MeshTiming timing,
+            PrometheusRegistry registry,
+            Optional<ClusterClock> wall) {
         this.links = links;
         this.logs = logs;
         this.timing = timing;
         this.clock = new HybridClock(links.self());
         this.metrics = new MeshMetrics(registry);
-        this.skews = new Skews(metrics);
+        this.skews = new Skews(links, wall, metrics, () -> waiting.forEach(Runnable::run));
+        links.watch(skews::peersChanged);
         links.receive(this::received);
         links.watch(() ->
                 replicas.values().forEach(replica -> replica.loop().surely(replica::peersChanged)));
@@ -179,7 +200,12 @@ public final class Mesh implements Replication, AutoCloseable {
         return false;
     }
 
-    /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true.
+    boolean hasWrongClock() {
+        return skews.isOwnClockWrong();
+    }
+
+    /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true. With a
+    /// [ClusterClock], it is also called, on any thread, when a clock becomes wrong or right.
     public void whenInformed(Runnable listener) {
         waiting.add(listener);
     }

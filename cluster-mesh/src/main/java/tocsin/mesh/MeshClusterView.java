@@ -45,6 +45,11 @@ public final class MeshClusterView implements ClusterView {
     }
 
     @Override
+    public boolean hasWrongClock() {
+        return mesh.hasWrongClock();
+    }
+
+    @Override
     public boolean hasStalled() {
         return mesh.hasStalled(loop);
     }

@@ -36,6 +36,12 @@ public interface GroupOwnership {
         return true;
     }
 
+    /// Whether this member's system clock is far from the majority's. It then owns only the groups
+    /// that no peer has.
+    default boolean hasWrongClock() {
+        return false;
+    }
+
     /// Adds a listener that is called, on any thread, when members join or leave.
     default void watch(Runnable listener) {
         // By default, membership is fixed.

@@ -2,6 +2,7 @@ package tocsin.oncall.internal;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterView;
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
@@ -141,7 +143,7 @@ public final class Heartbeats {
             for (Heartbeat each : byAlertName.getOrDefault(name, List.of())) {
                 // A batch of matching alerts causes one write.
                 if (Matcher.all(each.matchers(), alert.labels())
-                        && map.get(each.name())
+                        && entry(each)
                                 .flatMap(Entry::lastPing)
                                 .filter(loop.now().minusMillis(250)::isBefore)
                                 .isEmpty()) {
@@ -153,15 +155,38 @@ public final class Heartbeats {
 
     private CompletionStage<Void> write(Heartbeat heartbeat, Optional<Instant> ping) {
         var entry = new Entry(loop.now(), ping, loop.now());
-        return map.put(
-                heartbeat.name(),
-                map.get(heartbeat.name())
-                        .map(old -> HeartbeatSchema.merge(old, entry))
-                        .orElse(entry));
+        ReplicatedMap.Writes<String, Entry> writes = map.writes();
+        for (String key : new TreeSet<>(List.of(heartbeat.name(), key(heartbeat)))) {
+            writes.put(
+                    key, map.get(key).map(old -> HeartbeatSchema.merge(old, entry)).orElse(entry));
+        }
+        return writes.done();
+    }
+
+    private Optional<Entry> entry(Heartbeat heartbeat) {
+        return map.get(key(heartbeat));
+    }
+
+    /// The key of the entry in force. A ping from a clock that was ahead wins every merge, so a
+    /// second entry stands in until a real ping has passed it. If the clock was behind instead, it
+    /// jumps past the ping without confirming that entry, and the ping counts again.
+    private String key(Heartbeat heartbeat) {
+        Optional<Instant> ping = map.get(heartbeat.name()).flatMap(Entry::lastPing);
+        if (ping.isEmpty()) {
+            return heartbeat.name();
+        }
+        String standIn = heartbeat.name() + "@" + ping.get();
+        boolean wrong =
+                Instants.isFromFuture(ping.get(), loop.now())
+                        || map.get(standIn)
+                                .filter(entry ->
+                                        entry.confirmedAt().plus(MAX_GRACE).isAfter(ping.get()))
+                                .isPresent();
+        return wrong ? standIn : heartbeat.name();
     }
 
     private Status status(Heartbeat heartbeat) {
-        Optional<Entry> entry = map.get(heartbeat.name());
+        Optional<Entry> entry = entry(heartbeat);
         Optional<Instant> ping = entry.flatMap(Entry::lastPing);
         Instant due =
                 ping.or(() -> entry.map(Entry::since)).orElse(loop.now()).plus(heartbeat.timeout());
@@ -188,8 +213,12 @@ public final class Heartbeats {
         var missing = new HashSet<Labels>();
         var statuses = new ArrayList<Status>();
         for (Heartbeat each : configured.values()) {
-            if (map.get(each.name())
-                    .filter(entry -> entry.confirmedAt().plus(CONFIRM_INTERVAL).isAfter(now))
+            Duration confirmEvery =
+                    key(each).equals(each.name()) ? CONFIRM_INTERVAL : Instants.WRONG_CLOCK;
+            if (entry(each)
+                    .filter(entry ->
+                            entry.confirmedAt().plus(confirmEvery).isAfter(now)
+                                    && !Instants.isFromFuture(entry.since(), now))
                     .isEmpty()) {
                 var _ = write(each, Optional.empty());
             }

@@ -26,7 +26,13 @@ public interface ClusterView {
         return false;
     }
 
-    /// Adds a listener that is called, on any thread, when [#live] changes or [#isInformed] becomes
-    /// true.
+    /// Whether this member's system clock is far from the majority's, so that its peers should send
+    /// and evaluate in its place.
+    default boolean hasWrongClock() {
+        return false;
+    }
+
+    /// Adds a listener that is called, on any thread, when [#live] or [#hasWrongClock] changes, or
+    /// [#isInformed] becomes true.
     void watch(Runnable listener);
 }

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final TreeSet<Due> timers = new TreeSet<>();
     private final int limit;
+    private final InstantSource clock;
     private final Thread thread;
     private long order;
     private boolean closed;
@@ -49,7 +51,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private volatile long busyNanos;
 
     // Guarded by `turns`.
-    private Instant turn = Instant.now();
+    private Instant turn;
     private long failures;
     private long busy;
     private Slice slice = Slice.NONE;
@@ -74,13 +76,20 @@ public final class LoopThread implements EventLoop, AutoCloseable {
 
     /// Starts a loop. `limit` bounds the queued tasks, but not the timers.
     public LoopThread(String name, int limit) {
+        this(name, limit, InstantSource.system());
+    }
+
+    /// The same with another source of wall time.
+    public LoopThread(String name, int limit, InstantSource clock) {
+        this.clock = clock;
+        this.turn = clock.instant();
         this.limit = limit;
         this.thread = Thread.ofPlatform().name(name).daemon().start(this::run);
     }
 
     @Override
     public Instant now() {
-        return turns.isHeldByCurrentThread() ? turn : Instant.now();
+        return turns.isHeldByCurrentThread() ? turn : clock.instant();
     }
 
     @Override
@@ -203,7 +212,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     }
 
     private void turn(Runnable task) {
-        turn = Instant.now();
+        turn = clock.instant();
         long started = System.nanoTime();
         stalls.began(started);
         try {

@@ -9,6 +9,7 @@ import tocsin.history.MemoryHistory;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.mesh.ClusterClock;
 import tocsin.oncall.internal.CalendarSchema;
 import tocsin.oncall.internal.Calendars;
 import tocsin.pipeline.AlertPipeline;
@@ -26,7 +27,6 @@ import tocsin.testkit.Skewed;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +52,7 @@ final class SimEnvironment implements Environment, Outputs {
     final MemoryHistory history = new MemoryHistory(EVENTS);
 
     private final String name;
+    private final ClusterClock clock;
     private final SimCluster cluster;
     private final SimDisk disk;
     private final RandomGenerator random;
@@ -65,7 +66,8 @@ final class SimEnvironment implements Environment, Outputs {
         this.cluster = cluster;
         this.disk = disk;
         this.random = random;
-        process = new Skewed(cluster.time, Duration.ZERO);
+        process = new Skewed(cluster.time, cluster.setup.skews.getOrDefault(name, Duration.ZERO));
+        clock = new ClusterClock(process::now, process::monotonicNanos);
         threads = new SimThreads(process);
     }
 
@@ -85,8 +87,8 @@ final class SimEnvironment implements Environment, Outputs {
     }
 
     @Override
-    public InstantSource clock() {
-        return process::now;
+    public ClusterClock clock() {
+        return clock;
     }
 
     @Override
@@ -103,7 +105,7 @@ final class SimEnvironment implements Environment, Outputs {
     private final class Loop implements EventLoop {
         @Override
         public Instant now() {
-            return process.now();
+            return clock.instant();
         }
 
         @Override

@@ -102,7 +102,8 @@ final class SimMember {
     CompletableFuture<Integer> post(Function<Instant, Alert> alert) {
         return CompletableFuture.completedFuture(alert)
                 .thenComposeAsync(
-                        each -> pipeline().put(List.of(each.apply(loop().now()))), loop());
+                        each -> pipeline().put(List.of(each.apply(environment.clock().instant()))),
+                        loop());
     }
 
     /// Creates a silence, and calls back once it is durable.
@@ -112,7 +113,7 @@ final class SimMember {
                         Optional.empty(),
                         List.of(matcher),
                         Optional.empty(),
-                        loop().now().plus(length),
+                        environment.clock().instant().plus(length),
                         "simulation",
                         "maintenance",
                         Map.of());

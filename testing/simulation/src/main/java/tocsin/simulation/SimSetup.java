@@ -84,6 +84,9 @@ final class SimSetup {
     /// The members that have no protocol capabilities, like release 0.1.0.
     Set<String> legacy = Set.of();
 
+    /// How far the members' clocks are ahead when they start.
+    Map<String, Duration> skews = Map.of();
+
     /// Whether a member has the flag `--web.enable-config-api`.
     boolean hasTenants;
 

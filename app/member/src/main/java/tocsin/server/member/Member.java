@@ -28,6 +28,7 @@ import tocsin.server.member.samples.StorePart;
 import tocsin.server.member.sources.SourcesPart;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -256,6 +257,11 @@ public final class Member {
     /// Whether the member has stopped waiting for its peers, and evaluates and notifies.
     public boolean isRunning() {
         return running;
+    }
+
+    /// The time that this member uses, which may be its peers' and not the system's.
+    public InstantSource clock() {
+        return environment.clock();
     }
 
     public SourcesPart sources() {

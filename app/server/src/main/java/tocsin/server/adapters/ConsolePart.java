@@ -30,7 +30,8 @@ public record ConsolePart(
             Member member, BooleanSupplier teamsAreOpen, Lifecycle lifecycle) {
         MeshPart mesh = member.mesh();
         LoopThread loop =
-                lifecycle.opened("notebook loop", new LoopThread("notebooks", LOOP_LIMIT));
+                lifecycle.opened(
+                        "notebook loop", new LoopThread("notebooks", LOOP_LIMIT, member.clock()));
         return new ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.self())).join(),
                 mesh,
@@ -44,6 +45,7 @@ public record ConsolePart(
         return List.of(
                 this::unreachablePeers,
                 this::failingDisk,
+                this::wrongClock,
                 this::stalledLoop,
                 this::mixedModes,
                 this::tooManySources,
@@ -98,6 +100,12 @@ public record ConsolePart(
         return mesh.diskError()
                 .map(error ->
                         Notice.critical("This member cannot write to disk: " + error, "cluster"));
+    }
+
+    private Optional<Notice> wrongClock() {
+        return mesh.clockProblems().stream()
+                .findFirst()
+                .map(text -> Notice.warning(text, "cluster"));
     }
 
     private Optional<Notice> stalledLoop() {

@@ -77,7 +77,7 @@ public final class PipelineAlerting implements Alerting {
 
     @Override
     public Instant now() {
-        return Instant.now();
+        return part.loop().now();
     }
 
     @Override

@@ -42,7 +42,7 @@ public record PipelineExplainSource(
 
     @Override
     public Instant now() {
-        return Instant.now();
+        return part.loop().now();
     }
 
     @Override

@@ -81,7 +81,7 @@ public final class PipelineOutboxService implements OutboxService {
 
     @Override
     public Instant now() {
-        return Instant.now();
+        return part.loop().now();
     }
 
     @Override

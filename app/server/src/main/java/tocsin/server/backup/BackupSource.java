@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,12 +27,13 @@ public record BackupSource(
         Path directory,
         int dataFormat,
         Supplier<Map<String, Iterable<byte[]>>> maps,
-        LocalStore store) {
+        LocalStore store,
+        InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSource.class);
 
     /// Samples are captured after the maps, so that they cover every evaluation in the rule state.
     void writeTo(OutputStream out, boolean withSamples) throws IOException {
-        Instant now = Instant.now();
+        Instant now = clock.instant();
         Map<String, Iterable<byte[]>> state = maps.get();
         Optional<Path> samples =
                 withSamples

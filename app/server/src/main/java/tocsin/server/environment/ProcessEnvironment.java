@@ -9,6 +9,7 @@ import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
+import tocsin.mesh.ClusterClock;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.Connection;
@@ -39,6 +40,7 @@ import java.util.random.RandomGenerator;
 /// The real environment: this process's threads and clock, its sockets and its data directory.
 public final class ProcessEnvironment implements Environment {
     private final Options options;
+    private final ClusterClock clock = new ClusterClock(InstantSource.system(), System::nanoTime);
     private final DataDirectory home;
     private final Lifecycle lifecycle;
     private final PrometheusRegistry registry;
@@ -74,8 +76,8 @@ public final class ProcessEnvironment implements Environment {
     }
 
     @Override
-    public InstantSource clock() {
-        return InstantSource.system();
+    public ClusterClock clock() {
+        return clock;
     }
 
     @Override
@@ -85,7 +87,7 @@ public final class ProcessEnvironment implements Environment {
 
     @Override
     public EventLoop loop(String name, int limit) {
-        return opened(name + " loop", new LoopThread(name, limit));
+        return opened(name + " loop", new LoopThread(name, limit, clock));
     }
 
     /// Work that computes for long gets platform threads, which are preempted. On virtual threads,
@@ -174,7 +176,7 @@ public final class ProcessEnvironment implements Environment {
     public History openHistory() throws StartException {
         var opened =
                 StoredHistory.open(
-                        options, Objects.requireNonNull(connection), lifecycle, registry);
+                        options, Objects.requireNonNull(connection), clock, lifecycle, registry);
         history = opened;
         return opened.disk();
     }

@@ -24,7 +24,11 @@ public record StoredHistory(DiskHistory disk, Optional<HistoryReplication> repli
     private static final int HEAP_PER_INDEX_BYTE = 64;
 
     static StoredHistory open(
-            Options options, Connection peers, Lifecycle lifecycle, PrometheusRegistry registry)
+            Options options,
+            Connection peers,
+            InstantSource clock,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry)
             throws StartException {
         Path folder = options.storage().path().resolve("history");
         Options.History limits = options.storage().history();
@@ -35,7 +39,7 @@ public record StoredHistory(DiskHistory disk, Optional<HistoryReplication> repli
                         limits.bytes(),
                         limits.retention(),
                         Runtime.getRuntime().maxMemory() / HEAP_PER_INDEX_BYTE,
-                        InstantSource.system());
+                        clock);
         DiskHistory disk;
         try {
             disk = lifecycle.opened("history", new DiskHistory(folder, settings, registry));

@@ -9,7 +9,7 @@ import tocsin.rules.AlertSink;
 import tocsin.server.flags.Options;
 
 import java.nio.file.Path;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -25,14 +25,18 @@ public final class ConfigMonitor implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofVirtual().name("config-monitor").factory());
-    private final InvalidConfigAlert alert = new InvalidConfigAlert(Instant.now());
+    private final InvalidConfigAlert alert;
+    private final InstantSource clock;
     private final Optional<Path> webFile;
     private final SavedSnapshot savedWeb;
     private final Reloader reloader;
     private final AlertSink alerts;
     private String savedWebVersion = "";
 
-    private ConfigMonitor(Options options, Reloader reloader, AlertSink alerts) {
+    private ConfigMonitor(
+            Options options, Reloader reloader, AlertSink alerts, InstantSource clock) {
+        this.clock = clock;
+        this.alert = new InvalidConfigAlert(clock.instant());
         this.webFile = options.web().configFile();
         this.savedWeb = SavedSnapshot.ofWebConfiguration(options);
         this.reloader = reloader;
@@ -40,8 +44,9 @@ public final class ConfigMonitor implements AutoCloseable {
     }
 
     /// Checks now, and then periodically.
-    public static ConfigMonitor start(Options options, Reloader reloader, AlertSink alerts) {
-        var monitor = new ConfigMonitor(options, reloader, alerts);
+    public static ConfigMonitor start(
+            Options options, Reloader reloader, AlertSink alerts, InstantSource clock) {
+        var monitor = new ConfigMonitor(options, reloader, alerts, clock);
         monitor.savedWeb.deleteIfDisabled();
         if (options.keepLastValid()) {
             monitor.check();
@@ -55,7 +60,7 @@ public final class ConfigMonitor implements AutoCloseable {
     private void check() {
         try {
             Optional<String> ofWeb = webFile.flatMap(this::saveIfValid);
-            alert.check(Instant.now(), reloader.errors().or(() -> ofWeb))
+            alert.check(clock.instant(), reloader.errors().or(() -> ofWeb))
                     .ifPresent(firing -> alerts.accept(List.of(firing)));
         } catch (RuntimeException e) {
             LOG.error("Checking the configuration failed; it will be tried again", e);

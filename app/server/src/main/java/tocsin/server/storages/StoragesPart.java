@@ -254,7 +254,7 @@ public final class StoragesPart {
                 new RemoteReadSource.Settings(
                         read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
         SenderTransport transport = transport(read.http(), use);
-        InstantSource clock = InstantSource.system();
+        InstantSource clock = store.loop()::now;
         var all = new RemoteReadSource(settings, transport, clock);
         Function<Scope, SeriesSource> parts =
                 storage.multiTenant()

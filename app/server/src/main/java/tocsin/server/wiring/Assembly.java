@@ -225,7 +225,8 @@ public final class Assembly {
             reloader.reloadOrLog();
         }
         var alerts = new RuleAlertSink(member.pipeline(), config::own, outputs);
-        lifecycle.opened("config monitor", ConfigMonitor.start(options, reloader, alerts));
+        lifecycle.opened(
+                "config monitor", ConfigMonitor.start(options, reloader, alerts, member.clock()));
         http.addresses().forEach(address -> WebSetup.announce(address, security));
         return new Assembly(reloader, http);
     }

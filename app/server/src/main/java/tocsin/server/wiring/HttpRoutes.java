@@ -129,7 +129,6 @@ import tocsin.server.ui.status.Received;
 import tocsin.version.Version;
 
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,7 +210,7 @@ record HttpRoutes(
                         member.rules()::members,
                         Version.TOCSIN));
         pages.add(new EvaluationsResource(ruleStatus()));
-        pages.add(new ReplayResource(replays, making, InstantSource.system()));
+        pages.add(new ReplayResource(replays, making, member.clock()));
         pages.add(new ShadowResource(member.pipeline().shadow()));
         pages.add(new ShadowRulesResource(shadowRules.shadow()));
         pages.add(slackActions());
@@ -225,7 +224,8 @@ record HttpRoutes(
                                 options.storage().path(),
                                 DataFormat.VERSION,
                                 member.mesh()::snapshot,
-                                member.store().store()),
+                                member.store().store(),
+                                member.clock()),
                         cluster()));
         pages.add(new OpenApiResource(externalUrl));
         RunbooksMetric.register(registry, externalUrl);
@@ -264,8 +264,7 @@ record HttpRoutes(
     }
 
     private SampleReads reads() {
-        return new SampleReads(
-                member.store().store(), member.store().metadata(), InstantSource.system());
+        return new SampleReads(member.store().store(), member.store().metadata(), member.clock());
     }
 
     private SilenceService silences() {
@@ -274,7 +273,7 @@ record HttpRoutes(
                 member.silences().loop(),
                 automation.recurring(),
                 automation::settings,
-                Instant::now);
+                member.clock()::instant);
     }
 
     private TeamRouting routing() {
@@ -350,8 +349,7 @@ record HttpRoutes(
 
     private List<Object> prometheusApi(Forwarding forwarding) {
         var queries =
-                new QueryHandlers(
-                        storages.engine(), forwarding::forward, clients, InstantSource.system());
+                new QueryHandlers(storages.engine(), forwarding::forward, clients, member.clock());
         var writes = new SampleWrites(member.ingestion(), member.store().store());
         var process =
                 new ProcessView(

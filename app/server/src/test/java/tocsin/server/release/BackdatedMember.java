@@ -12,6 +12,7 @@ import tocsin.files.internal.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.mesh.ClusterClock;
 import tocsin.ports.FreePort;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.calendar.CalendarDownloads;
@@ -138,7 +139,9 @@ final class BackdatedMember implements AutoCloseable {
                     try {
                         Object result = method.invoke(real, arguments);
                         return switch (result) {
-                            case InstantSource clock -> InstantSource.offset(clock, offset);
+                            case ClusterClock clock ->
+                                    new ClusterClock(
+                                            InstantSource.offset(clock, offset), System::nanoTime);
                             case EventLoop loop -> new ShiftedLoop(loop, offset);
                             case null, default -> result;
                         };

@@ -183,6 +183,11 @@ public final class MemberModes implements Peers {
     }
 
     @Override
+    public boolean hasWrongClock() {
+        return cluster.hasWrongClock();
+    }
+
+    @Override
     public boolean hasStalled() {
         return cluster.hasStalled();
     }

@@ -92,7 +92,8 @@ public record RuleContext(
                 new GroupProgress(
                         replication.open(new RuleGroupSchema(), loop),
                         replication.open(new GroupCheckpointSchema(), loop),
-                        replication.open(new RulesVersionSchema(), loop)),
+                        replication.open(new RulesVersionSchema(), loop),
+                        loop::now),
                 new Permits(config),
                 new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
                 memory,

@@ -141,7 +141,11 @@ public final class RuleMembers {
 
     private MemberStatus ownStatus(Instant at) {
         return new MemberStatus(
-                ready, coverage.completeSince(), routingHash, List.copyOf(local.values()), at);
+                ready && !cluster.hasWrongClock(),
+                coverage.completeSince(),
+                routingHash,
+                List.copyOf(local.values()),
+                at);
     }
 
     /// Whether this member has all the samples that a group reads.
@@ -220,6 +224,9 @@ public final class RuleMembers {
                         .ifPresent(status ->
                                 holders.add(new Holder(member, status.completeSince(), loaded)));
             }
+        }
+        if (holders.size() > 1 && cluster.hasWrongClock()) {
+            holders.removeIf(holder -> holder.name().equals(cluster.self()));
         }
         return holders;
     }

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.replicated;
 
+import tocsin.duration.internal.Instants;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleGroupMark;
@@ -7,6 +8,7 @@ import tocsin.rules.internal.group.Rule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,12 +27,15 @@ public final class GroupProgress {
     private final ReplicatedMap<String, RuleGroupMark> marks;
     private final ReplicatedMap<String, GroupCheckpoints> checkpoints;
     private final ReplicatedMap<String, RulesVersion> versions;
+    private final InstantSource clock;
     private final Map<Long, Set<String>> byRulesHash = new HashMap<>();
 
     public GroupProgress(
             ReplicatedMap<String, RuleGroupMark> marks,
             ReplicatedMap<String, GroupCheckpoints> checkpoints,
-            ReplicatedMap<String, RulesVersion> versions) {
+            ReplicatedMap<String, RulesVersion> versions,
+            InstantSource clock) {
+        this.clock = clock;
         this.versions = versions;
         this.marks = marks;
         this.checkpoints = checkpoints;
@@ -56,11 +61,37 @@ public final class GroupProgress {
 
     /// Calls the listener when any member completes an evaluation.
     public void watch(BiConsumer<String, RuleGroupMark> listener) {
-        marks.watch((group, _, after) -> after.ifPresent(mark -> listener.accept(group, mark)));
+        marks.watch((group, _, after) ->
+                after.ifPresent(mark -> listener.accept(group, withRealTime(mark))));
     }
 
     public Optional<RuleGroupMark> of(String group) {
-        return marks.get(group);
+        return marks.get(group).map(GroupProgress::withRealTime);
+    }
+
+    /// A mark from a clock that was ahead wins every merge until its time. Later marks are
+    /// therefore stored under that time, and their newest tick has the real one.
+    private RuleGroupMark toStore(String group, RuleGroupMark mark) {
+        return marks.get(group)
+                .filter(stored -> stored.slot().isAfter(mark.slot()))
+                .filter(stored ->
+                        isDisplaced(stored)
+                                || Instants.isFromFuture(stored.slot(), clock.instant()))
+                .map(stored -> at(stored.slot(), mark))
+                .orElse(mark);
+    }
+
+    private static RuleGroupMark withRealTime(RuleGroupMark stored) {
+        return isDisplaced(stored) ? at(stored.ticks().getFirst().slot(), stored) : stored;
+    }
+
+    private static boolean isDisplaced(RuleGroupMark stored) {
+        return !stored.ticks().isEmpty()
+                && stored.ticks().getFirst().slot().isBefore(stored.slot());
+    }
+
+    private static RuleGroupMark at(Instant slot, RuleGroupMark mark) {
+        return new RuleGroupMark(slot, mark.took(), mark.rules(), mark.ticks());
     }
 
     /// Returns [Instant#MIN] for a group that was never evaluated.
@@ -126,7 +157,7 @@ public final class GroupProgress {
             Map<Long, LateData> lateData,
             boolean streaming) {
         put(group, checkpoint, lateData, streaming);
-        MapWrites.put(marks, group, mark);
+        MapWrites.put(marks, group, toStore(group, mark));
     }
 
     /// Adds a checkpoint, in place of any for the same or a later time.

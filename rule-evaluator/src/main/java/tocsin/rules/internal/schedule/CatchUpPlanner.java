@@ -260,6 +260,7 @@ final class CatchUpPlanner {
                         .orElse(List.of());
         List<RuleGroupMark.Tick> all =
                 Stream.concat(unpublished.reversed().stream(), before.stream())
+                        .filter(tick -> !Instants.isFromFuture(tick.slot(), run.started()))
                         .limit(MAX_HISTORY)
                         .toList();
         unpublished.clear();

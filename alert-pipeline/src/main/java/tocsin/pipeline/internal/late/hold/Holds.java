@@ -180,6 +180,7 @@ public final class Holds {
     public Optional<Instant> endOf(Alert stored) {
         return of(stored.labels())
                 .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
+                .filter(hold -> !Instants.isFromFuture(hold.updatedAt(), clock.instant()))
                 .filter(hold -> !stored.startsAt().isAfter(hold.updatedAt()))
                 .flatMap(Hold::end)
                 .filter(_ -> !stored.isResolved(clock.instant()))

@@ -59,6 +59,7 @@ public final class MeshPart {
     private final Links links;
     private final MapLogs logs;
     private final Mesh mesh;
+    private final ClockProblems clocks;
     private final PeersLacking withoutScopes;
     private final PeersLacking withoutTenantGroups;
     private final PeersLacking withoutGroupKeys;
@@ -75,7 +76,14 @@ public final class MeshPart {
         mesh =
                 environment.opened(
                         "mesh",
-                        new Mesh(links, logs, MeshTiming.defaults(), environment.registry()));
+                        new Mesh(
+                                links,
+                                logs,
+                                MeshTiming.defaults(),
+                                environment.registry(),
+                                environment.clock()));
+        clocks = new ClockProblems(environment.clock());
+        mesh.whenInformed(clocks::logChanges);
         withoutScopes = lacking(SCOPES);
         withoutTenantGroups = lacking(TENANT_GROUPS);
         withoutGroupKeys = lacking(GROUP_KEYS);
@@ -228,6 +236,11 @@ public final class MeshPart {
     /// The live members, for use on `loop`.
     public ClusterView cluster(EventLoop loop) {
         return new MeshClusterView(links, mesh, loop);
+    }
+
+    /// A sentence for each live member whose clock is wrong.
+    public List<String> clockProblems() {
+        return clocks.current();
     }
 
     /// The current disk error, if any.

@@ -6,9 +6,9 @@ import tocsin.history.History;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.mesh.ClusterClock;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +24,8 @@ public interface Environment {
     /// Closes a component when the member stops, and returns it.
     <T extends AutoCloseable> T opened(String name, T component);
 
-    /// The wall clock.
-    InstantSource clock();
+    /// The wall clock, which the loops read too.
+    ClusterClock clock();
 
     /// A time that never decreases. Only differences between its values have a meaning.
     long monotonicNanos();

@@ -120,6 +120,11 @@ public final class RulesPart {
         }
 
         @Override
+        public boolean hasWrongClock() {
+            return cluster.hasWrongClock();
+        }
+
+        @Override
         public boolean isInMajority() {
             return cluster.isInMajority();
         }

@@ -34,7 +34,10 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES = Map.of();
+    private static final Map<String, String> NEW_TYPES =
+            Map.of(
+                    "tocsin.mesh.ClusterClock",
+                    "loops need it before the Mesh that corrects it can be created");
 
     @TempDir static Path offline;
     private static Build build;
