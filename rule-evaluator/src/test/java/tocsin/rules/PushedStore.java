@@ -2,6 +2,8 @@ package tocsin.rules;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.internal.DamageAwareSelector;
+import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
@@ -11,10 +13,12 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink.Sample;
 
 import java.nio.channels.Selector;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -29,6 +33,9 @@ final class PushedStore implements SeriesSource {
     private final List<Long> changes = new ArrayList<>();
 
     private boolean hasRevisions;
+
+    /// By the timestamp of the lost sample.
+    private final NavigableMap<Long, DamagedSeries> damaged = new TreeMap<>();
 
     private record Points(Labels labels, NavigableMap<Long, Double> values) implements Series {
         @Override
@@ -88,6 +95,13 @@ final class PushedStore implements SeriesSource {
         points(sample).put(sample.timestampMillis(), sample.value());
     }
 
+    /// Loses the samples of a series before a time, as a damaged chunk does.
+    void damage(Labels labels, Instant before, Instant now) {
+        Map<Long, Double> lost = series.get(labels).values().headMap(before.toEpochMilli());
+        lost.keySet().forEach(at -> damaged.put(at, new DamagedSeries(labels, Optional.of(now))));
+        lost.clear();
+    }
+
     private void changed(Sample sample) {
         if (hasRevisions) {
             changes.add(sample.timestampMillis());
@@ -143,7 +157,7 @@ final class PushedStore implements SeriesSource {
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new Selector() {
+        return new DamageAwareSelector() {
             private int seen = -1;
             private Selection selection = Selection.EMPTY;
 
@@ -160,6 +174,13 @@ final class PushedStore implements SeriesSource {
                                     List.of());
                 }
                 return selection;
+            }
+
+            @Override
+            public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
+                return damaged.subMap(fromExclusive, false, toInclusive, true).values().stream()
+                        .filter(each -> Matcher.all(matchers, each.labels()))
+                        .toList();
             }
 
             @Override

@@ -3,6 +3,8 @@ package tocsin.rules.promql;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.DamageAwareSelector;
+import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
@@ -195,6 +197,14 @@ public final class EmbeddedStoreExpressions implements Expressions {
                 throw new EvaluationException(String.valueOf(e.getMessage()), e);
             }
             return found;
+        }
+
+        @Override
+        public List<DamagedSeries> damagedInputs(Read read, long since, long at) {
+            try (SeriesSource.Selector selector = engine.source().prepare(read.matchers())) {
+                return DamageAwareSelector.damagedOf(
+                        selector, since - read.reach(), at - read.offset());
+            }
         }
 
         @Override

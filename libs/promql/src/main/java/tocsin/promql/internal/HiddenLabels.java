@@ -43,7 +43,7 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
 
     /// Keeps the identity of selections, on which the caches of rules depend. It keeps no labels,
     /// because each rule would then have its own copy of those of all its series.
-    static final class Renaming implements Selector {
+    static final class Renaming implements DamageAwareSelector {
         /// The cost of one series, in samples read.
         private static final long SERIES = 30;
 
@@ -104,6 +104,16 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
                 return a.getKey().compareTo(b.getKey());
             });
             return labelled.stream().map(Map.Entry::getValue).toList();
+        }
+
+        @Override
+        public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
+            return DamageAwareSelector.damagedOf(selector, fromExclusive, toInclusive).stream()
+                    .map(each ->
+                            each.labels().isEmpty()
+                                    ? each
+                                    : new DamagedSeries(change.apply(each.labels()), each.since()))
+                    .toList();
         }
 
         @Override

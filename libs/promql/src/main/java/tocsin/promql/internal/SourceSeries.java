@@ -98,7 +98,7 @@ public final class SourceSeries implements SeriesSource {
     }
 
     /// Selects the stored series, in no particular order.
-    private final class Stored implements Selector {
+    private final class Stored implements DamageAwareSelector {
         private final ReentrantLock lock = new ReentrantLock();
         private final List<Matcher> matchers;
 
@@ -167,6 +167,23 @@ public final class SourceSeries implements SeriesSource {
             } finally {
                 lock.unlock();
             }
+        }
+
+        @Override
+        public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
+            var damaged =
+                    new ArrayList<>(
+                            DamageAwareSelector.damagedOf(labelled, fromExclusive, toInclusive));
+            ExporterLabels now = lookup.exporterLabels(source);
+            if (!now.targets().isEmpty()) {
+                try (Selector others = prepareWith(now.matchers())) {
+                    DamageAwareSelector.damagedOf(others, fromExclusive, toInclusive).stream()
+                            .filter(each ->
+                                    each.labels().isEmpty() || selects(matchers, each.labels()))
+                            .forEach(damaged::add);
+                }
+            }
+            return damaged;
         }
 
         @Override

@@ -15,6 +15,7 @@ import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.state.AlertResult;
 import tocsin.rules.internal.state.AlertTemplates;
+import tocsin.rules.internal.state.DamagedInputs;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Tick;
@@ -42,6 +43,7 @@ final class RuleQuery {
     private final long sampleMillis;
     private final Map<Labels, Long> open;
     private final List<RuleIndex.Source> sources;
+    private final DamagedInputs damaged;
     private final Optional<LogQuotes> quotes;
 
     /// The states of the active alerts, if a template needs them.
@@ -80,6 +82,9 @@ final class RuleQuery {
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.open = holds ? context.stored().openSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
+        this.damaged =
+                new DamagedInputs(
+                        sources, open.isEmpty() ? List.of() : context.stored().active(rule.key()));
         if (rule.spec() instanceof RuleSpec.Alerting spec
                 && spec.annotations().values().stream().anyMatch(AlertVariables::readsActiveAt)) {
             context.stored()
@@ -119,7 +124,12 @@ final class RuleQuery {
                             OverdueInputs.NONE,
                             samplesRead(result));
             case RuleSpec.Alerting alerting -> {
-                List<AlertResult> alerts = alerts(alerting, result.samples());
+                List<AlertResult> alerts =
+                        damaged.keepFiring(
+                                alerting,
+                                alerts(alerting, result.samples()),
+                                tick.slot(),
+                                sampleMillis);
                 yield new Outcome.Evaluated(
                         List.of(),
                         alerts,

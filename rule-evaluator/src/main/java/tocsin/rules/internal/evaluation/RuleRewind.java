@@ -13,6 +13,7 @@ import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.state.AlertBatch;
 import tocsin.rules.internal.state.AlertResult;
 import tocsin.rules.internal.state.AlertTemplates;
+import tocsin.rules.internal.state.DamagedInputs;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
@@ -38,6 +39,7 @@ final class RuleRewind {
     private final LateSamples late;
     private final Optional<Refold> refold;
     private final List<RuleIndex.Source> sources;
+    private final DamagedInputs damaged;
 
     /// What it reads, and the group writes after it.
     private final Set<SeriesName> writtenLater;
@@ -65,6 +67,7 @@ final class RuleRewind {
                         ? Optional.of(context.alerting().refold(group, rule, spec, first))
                         : Optional.empty();
         this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
+        this.damaged = new DamagedInputs(sources, context.stored().active(rule.key()));
         this.writtenLater = group.readBeforeWritten(rule);
         this.openBefore = context.stored().openSince(group, rule, first).keySet();
         this.foldMemory = context.memory().lease();
@@ -136,8 +139,8 @@ final class RuleRewind {
                         result,
                         openBefore);
         context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
-        List<Sample> samples = fold.step(slot, alerts);
         long at = group.sampleMillis(slot);
+        List<Sample> samples = fold.step(slot, damaged.keepFiring(spec, alerts, slot, at));
         Map<Labels, Long> resolved = fold.justResolved();
         resolved.keySet().forEach(endedOnOverdue::remove);
         for (Labels alert : overdue(spec, resolved, at).alerts()) {

@@ -2,6 +2,7 @@ package tocsin.rules.internal.group;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.SampleSink.Sample;
@@ -47,6 +48,10 @@ public interface PushedExpression extends Expression {
     /// @throws EvaluationException if the storage fails
     List<InputSeries> inputs(Read read, long since, long at, Function<Labels, Lateness> lateness)
             throws EvaluationException;
+
+    /// The series of one selector whose samples for the evaluations from `since` to `at` are
+    /// damaged. Blocks.
+    List<DamagedSeries> damagedInputs(Read read, long since, long at);
 
     /// A series that a selector reads.
     ///
