@@ -1,7 +1,10 @@
 package tocsin.storage.block;
 
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.IntIterator;
+import org.roaringbitmap.RoaringBitmap;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
 import tocsin.promql.source.Patience;
@@ -9,6 +12,7 @@ import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.internal.BlockIntegrity;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.ValueTest;
 
@@ -19,16 +23,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
-import java.util.zip.CRC32C;
 
 /// A block open for reading. It needs no closing: its files are unmapped when it is garbage
 /// collected.
 public final class Block {
-    private static final long LARGEST_CHUNK = 64 << 20;
 
     /// The cost of reading one index entry, in samples read.
     private static final long SERIES = 200;
@@ -39,32 +46,70 @@ public final class Block {
 
     private final Path folder;
     private volatile BlockMeta meta;
-    private final BlockIndex index;
+    private volatile BlockIndex index;
     private volatile Tombstones tombstones;
-    private final List<Mapped> chunkFiles = new ArrayList<>();
+    private volatile ChunkReader chunkFiles;
     private final long bytes;
 
-    private Block(Path folder) throws IOException {
+    /// Whether it had deletions that cannot be read.
+    private final boolean lostTombstones;
+
+    private volatile Consumer<IOException> damageListener = _ -> {};
+    private volatile boolean skipsDamage;
+
+    private Block(
+            Path folder,
+            BlockMeta meta,
+            BlockIndex index,
+            Optional<Tombstones> tombstones,
+            ChunkReader chunkFiles)
+            throws IOException {
         this.folder = folder;
-        this.meta = BlockMeta.read(folder);
-        this.index = new BlockIndex(folder);
-        this.tombstones = Tombstones.read(folder);
-        Path chunks = folder.resolve("chunks");
-        for (int number = 1; Files.exists(ChunkFiles.file(chunks, number)); number++) {
-            var mapped = new Mapped(ChunkFiles.file(chunks, number));
-            if (mapped.u32(0) != ChunkFiles.MAGIC) {
-                throw mapped.wrong("not a chunk file");
-            }
-            chunkFiles.add(mapped);
-        }
+        this.meta = meta;
+        this.index = index;
+        this.tombstones = tombstones.orElse(Tombstones.NONE);
+        this.lostTombstones = tombstones.isEmpty();
+        this.chunkFiles = chunkFiles;
         this.bytes = BlockFolders.size(folder);
     }
 
-    /// Opens the block in a directory.
+    /// Opens the block in a directory. One that a store has marked as damaged opens if any of its
+    /// series can be read.
     ///
     /// @throws IOException if it is not a block, or is damaged
     public static Block open(Path folder) throws IOException {
-        return new Block(folder);
+        try {
+            return Files.exists(folder.resolve(BlockIntegrity.MARKER))
+                    ? recover(folder)
+                    : new Block(
+                            folder,
+                            BlockMeta.read(folder),
+                            BlockIndex.open(new Mapped(folder.resolve("index"))),
+                            Optional.of(Tombstones.read(folder)),
+                            ChunkReader.open(folder));
+        } catch (InternalError e) {
+            throw BlockVerifier.fault(folder, e);
+        }
+    }
+
+    private static Block recover(Path folder) throws IOException {
+        BlockIndex index = BlockIndex.recover(new Mapped(folder.resolve("index")));
+        BlockMeta meta = BlockVerifier.recoverMeta(folder, index);
+        Optional<Tombstones> tombstones;
+        try {
+            tombstones = Optional.of(BlockVerifier.tombstones(folder, meta));
+        } catch (IOException _) {
+            boolean hadNone = meta.stats().series() > 0 && meta.stats().tombstones() == 0;
+            tombstones = hadNone ? Optional.of(Tombstones.NONE) : Optional.empty();
+        }
+        return new Block(folder, meta, index, tombstones, ChunkReader.recover(folder));
+    }
+
+    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    ///
+    /// @throws ClassCastException if there is none of this type
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(new Integrity());
     }
 
     /// The contents of `meta.json`.
@@ -84,7 +129,7 @@ public final class Block {
 
     /// The number of files in the `chunks` directory.
     public int chunkFileCount() {
-        return chunkFiles.size();
+        return chunkFiles.fileCount();
     }
 
     List<Tombstones.Interval> deleted(long series) {
@@ -110,8 +155,8 @@ public final class Block {
     /// @param deleted for each series, tests whether to delete the sample with a timestamp
     public void deleteSamples(Map<Labels, LongPredicate> deleted) throws IOException {
         var intervals = new HashMap<Long, List<Tombstones.Interval>>();
-        for (Iteration all = iteration(); all.hasNext(); ) {
-            BlockSeries series = all.next();
+        Iteration all = iteration();
+        for (BlockSeries series = all.next(); series != null; series = all.next()) {
             LongPredicate test = deleted.get(series.labels());
             List<Tombstones.Interval> runs = test == null ? List.of() : series.runs(test);
             if (!runs.isEmpty()) {
@@ -123,11 +168,16 @@ public final class Block {
         }
     }
 
+    /// Never replaces a damaged file with a guess, which the next start would take for intact.
     private void save(Tombstones more) throws IOException {
-        more.write(folder);
+        if (!lostTombstones) {
+            more.write(folder);
+        }
         tombstones = more;
         BlockMeta counted = meta.withTombstones(more.count());
-        counted.write(folder);
+        if (!skipsDamage) {
+            counted.write(folder);
+        }
         meta = counted;
     }
 
@@ -136,31 +186,75 @@ public final class Block {
         return tombstones.count() > 0;
     }
 
-    Chunk chunk(ChunkRef place) throws CorruptDataException {
-        int number = (int) (place.ref() >>> 32);
-        if (number < 0 || number >= chunkFiles.size()) {
-            throw new CorruptDataException(folder + ": missing chunk file " + (number + 1));
+    boolean skipsDamage() {
+        return skipsDamage;
+    }
+
+    /// The read that finds the damage fails, because its caller took the block for complete.
+    private void skipOrThrow(Throwable cause) throws CorruptDataException {
+        if (!skipsDamage) {
+            CorruptDataException fault = BlockVerifier.fault(folder, cause);
+            damageListener.accept(fault);
+            throw fault;
         }
-        Mapped file = chunkFiles.get(number);
-        Mapped.Cursor cursor = file.at(place.ref() & 0xffffffffL);
-        long length = cursor.uvarint();
-        if (length > LARGEST_CHUNK) {
-            throw file.wrong("invalid chunk size of " + length + " bytes");
+    }
+
+    /// Null if it is skipped as damaged.
+    @Nullable Chunk chunk(ChunkRef place) throws CorruptDataException {
+        ChunkReader.Stored stored;
+        try {
+            stored = chunkFiles.read(place.ref());
+        } catch (CorruptDataException | InternalError e) {
+            skipOrThrow(e);
+            return null;
         }
-        int encoding = cursor.u8();
-        byte[] data = file.copy(cursor.position(), length);
-        var checksum = new CRC32C();
-        checksum.update(encoding);
-        checksum.update(data);
-        if (file.u32(cursor.position() + length) != (int) checksum.getValue()) {
-            throw file.wrong("the checksum of the chunk at " + place.ref() + " does not match");
-        }
-        return Chunk.of(Encoding.of(encoding), place.minTime(), place.maxTime(), data);
+        return Chunk.of(
+                Encoding.of(stored.encoding()), place.minTime(), place.maxTime(), stored.data());
     }
 
     List<ChunkRef> chunks(int series, long fromExclusive, long toInclusive)
             throws CorruptDataException {
-        return index.chunks(series, fromExclusive, toInclusive);
+        try {
+            return index.chunks(series, fromExclusive, toInclusive);
+        } catch (CorruptDataException | InternalError e) {
+            skipOrThrow(e);
+            return List.of();
+        }
+    }
+
+    /// Null if it is skipped as damaged.
+    private @Nullable BlockSeries series(int id, UnaryOperator<Labels> shared)
+            throws CorruptDataException {
+        try {
+            return index.series(id, this, shared);
+        } catch (CorruptDataException | InternalError e) {
+            skipOrThrow(e);
+            return null;
+        }
+    }
+
+    /// The ids of the series that pass all tests.
+    private RoaringBitmap matching(List<ValueTest> tests, Patience patience)
+            throws CorruptDataException {
+        BlockIndex current = index;
+        try {
+            if (current.hasPostings()) {
+                return Search.matching(current, tests, patience);
+            }
+        } catch (UncheckedIOException | InternalError e) {
+            skipOrThrow(Objects.requireNonNullElse(e.getCause(), e));
+        }
+        var ids = new RoaringBitmap();
+        for (int id : current.all()) {
+            patience.spend(SERIES);
+            BlockSeries series = series(id, UnaryOperator.identity());
+            if (series == null
+                    || tests.stream()
+                            .allMatch(test -> test.passes(series.labels().get(test.name())))) {
+                ids.add(id);
+            }
+        }
+        return ids;
     }
 
     /// The series that pass all tests, in order of labels.
@@ -186,18 +280,17 @@ public final class Block {
                                                     + Footprint.of(labels));
                                     return labels;
                                 });
-        try {
-            var ids = Search.matching(index, tests, patience);
-            var found = new ArrayList<BlockSeries>(ids.getCardinality());
-            for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
-                patience.spend(SERIES);
-                patience.reserve(SERIES_BYTES);
-                found.add(index.series(each.next(), this, shared));
+        RoaringBitmap ids = matching(tests, patience);
+        var found = new ArrayList<BlockSeries>(ids.getCardinality());
+        for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
+            patience.spend(SERIES);
+            patience.reserve(SERIES_BYTES);
+            BlockSeries series = series(each.next(), shared);
+            if (series != null) {
+                found.add(series);
             }
-            return found;
-        } catch (UncheckedIOException e) {
-            throw new CorruptDataException(String.valueOf(e.getMessage()), e);
         }
+        return found;
     }
 
     /// Reads all series one by one, in order of labels.
@@ -209,12 +302,13 @@ public final class Block {
     final class Iteration {
         private final IntIterator ids = index.all().getIntIterator();
 
-        boolean hasNext() {
-            return ids.hasNext();
-        }
-
-        BlockSeries next() throws CorruptDataException {
-            return index.series(ids.next(), Block.this, UnaryOperator.identity());
+        /// Null after the last.
+        @Nullable BlockSeries next() throws CorruptDataException {
+            BlockSeries next = null;
+            while (next == null && ids.hasNext()) {
+                next = series(ids.next(), UnaryOperator.identity());
+            }
+            return next;
         }
     }
 
@@ -225,6 +319,67 @@ public final class Block {
 
     /// The values of a label.
     public Collection<String> labelValues(String name) throws CorruptDataException {
-        return index.labelValues(name);
+        try {
+            return index.labelValues(name);
+        } catch (CorruptDataException | InternalError e) {
+            skipOrThrow(e);
+            return List.of();
+        }
+    }
+
+    private final class Integrity implements BlockIntegrity {
+        @Override
+        public Optional<IOException> verify(Depth depth) throws IOException {
+            try {
+                BlockVerifier.verify(folder, depth);
+                return Optional.empty();
+            } catch (CorruptDataException | NewerFormatException e) {
+                // Its format was known when it was opened.
+                return Optional.of(e);
+            }
+        }
+
+        @Override
+        public void watch(Consumer<IOException> listener) {
+            damageListener = listener;
+        }
+
+        @Override
+        public void skipDamage() {
+            skipsDamage = true;
+            chunkFiles = chunkFiles.recovered();
+            index = index.recovered();
+        }
+
+        @Override
+        public Set<Labels> damagedSeries(
+                List<ValueTest> tests, long fromExclusive, long toInclusive) {
+            var damaged = new HashSet<Labels>();
+            if (!index.hasPostings() && index.all().getCardinality() != meta.stats().series()) {
+                damaged.add(Labels.EMPTY);
+            }
+            try {
+                for (int id : matching(tests, Patience.ENDLESS)) {
+                    BlockSeries series = series(id, UnaryOperator.identity());
+                    if (series == null) {
+                        damaged.add(Labels.EMPTY);
+                    } else if (series.isDamaged(fromExclusive, toInclusive)) {
+                        damaged.add(series.labels());
+                    }
+                }
+            } catch (CorruptDataException _) {
+                damaged.add(Labels.EMPTY);
+            }
+            return damaged;
+        }
+
+        @Override
+        public Optional<Path> salvage(Path parent, String ulid) throws IOException {
+            if (lostTombstones) {
+                return Optional.empty();
+            }
+            skipDamage(); // It may have spread to the symbols, which reads do not verify.
+            return Compaction.salvage(parent, ulid, Block.this);
+        }
     }
 }

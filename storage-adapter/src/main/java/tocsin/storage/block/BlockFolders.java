@@ -1,5 +1,8 @@
 package tocsin.storage.block;
 
+import tocsin.storage.internal.BlockIntegrity.Depth;
+import tocsin.storage.internal.Ulid;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -87,10 +90,10 @@ public final class BlockFolders {
         }
     }
 
-    /// Checks a block whose files are synced, moves it into `folder` and returns its new path.
+    /// Verifies a block whose files are synced, moves it into `folder` and returns its new path.
     public static Path install(Path block, Path folder) throws IOException {
         BlockFormat.check(block);
-        var _ = Block.open(block);
+        BlockVerifier.verify(block, Depth.CONTENTS);
         sync(block.resolve("chunks"));
         sync(block);
         Path target = folder.resolve(String.valueOf(block.getFileName()));

@@ -1,5 +1,7 @@
 package tocsin.storage.block;
 
+import tocsin.storage.internal.Ulid;
+
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 

@@ -85,7 +85,10 @@ public final class BlockSeries implements Series, ChunkedSeries {
         var all = deleted.isEmpty() ? into : new SampleBuffer();
         try {
             for (ChunkRef place : places(fromExclusive, toInclusive)) {
-                block.chunk(place).read(fromExclusive, toInclusive, all);
+                Chunk chunk = block.chunk(place);
+                if (chunk != null) {
+                    chunk.read(fromExclusive, toInclusive, all);
+                }
             }
         } catch (CorruptDataException e) {
             throw new SourceException("a chunk of " + labels + ": " + e.getMessage(), e);
@@ -93,6 +96,16 @@ public final class BlockSeries implements Series, ChunkedSeries {
         if (!deleted.isEmpty()) {
             Tombstones.filter(all, deleted, into);
         }
+    }
+
+    /// Whether a read of the range skips a chunk.
+    boolean isDamaged(long fromExclusive, long toInclusive) throws CorruptDataException {
+        for (ChunkRef place : places(fromExclusive, toInclusive)) {
+            if (block.chunk(place) == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Clips an inclusive range to the time span of the series.
@@ -128,6 +141,9 @@ public final class BlockSeries implements Series, ChunkedSeries {
         var all = new ArrayList<Chunk>();
         for (ChunkRef place : places(fromExclusive, toInclusive)) {
             Chunk chunk = block.chunk(place);
+            if (chunk == null) {
+                continue;
+            }
             boolean touched =
                     deleted.stream().anyMatch(each -> chunk.overlaps(each.from() - 1, each.to()));
             if (touched) {

@@ -114,17 +114,23 @@ public final class Compaction {
     public static Optional<Path> merge(Path folder, String ulid, List<Block> blocks)
             throws IOException {
         int level = 1 + blocks.stream().mapToInt(b -> b.meta().level()).max().orElseThrow();
-        return write(folder, ulid, blocks, level);
+        return write(folder, ulid, blocks, level, /* salvages= */ false);
     }
 
     /// Rewrites a block without its deleted samples.
     ///
     /// @return the new block's directory; empty if no sample remains
     public static Optional<Path> rewrite(Path folder, String ulid, Block block) throws IOException {
-        return write(folder, ulid, List.of(block), block.meta().level());
+        return write(folder, ulid, List.of(block), block.meta().level(), /* salvages= */ false);
     }
 
-    private static Optional<Path> write(Path folder, String ulid, List<Block> blocks, int level)
+    /// Rewrites a block without its damaged parts.
+    static Optional<Path> salvage(Path folder, String ulid, Block block) throws IOException {
+        return write(folder, ulid, List.of(block), block.meta().level(), /* salvages= */ true);
+    }
+
+    private static Optional<Path> write(
+            Path folder, String ulid, List<Block> blocks, int level, boolean salvages)
             throws IOException {
         var symbols = new TreeSet<String>(Labels.BYTE_ORDER);
         for (Block block : blocks) {
@@ -138,6 +144,9 @@ public final class Compaction {
             var merger = new Merger(blocks);
             while (merger.hasNext()) {
                 merger.next(writer);
+            }
+            if (!salvages && blocks.stream().anyMatch(Block::skipsDamage)) {
+                throw new CorruptDataException("a block was found damaged during its compaction");
             }
             if (writer.isEmpty()) {
                 writer.discard();
@@ -173,7 +182,7 @@ public final class Compaction {
             for (Block block : sorted) {
                 var iteration = block.iteration();
                 iterations.add(iteration);
-                heads.add(iteration.hasNext() ? iteration.next() : null);
+                heads.add(iteration.next());
             }
         }
 
@@ -193,7 +202,7 @@ public final class Compaction {
                 BlockSeries head = heads.get(i);
                 if (head != null && head.labels().equals(least)) {
                     parts.add(head);
-                    heads.set(i, iterations.get(i).hasNext() ? iterations.get(i).next() : null);
+                    heads.set(i, iterations.get(i).next());
                 }
             }
             if (least != null) {

@@ -12,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
 
 /// A memory-mapped file. It stays readable after deletion, for as long as it is referenced.
 final class Mapped {
@@ -20,6 +21,8 @@ final class Mapped {
     private static final ValueLayout.OfLong LONG =
             ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final Path file;
     private final MemorySegment bytes;
 
@@ -27,6 +30,16 @@ final class Mapped {
         this.file = file;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto());
+        }
+    }
+
+    /// Maps the file again, because reading past the end of a truncated one faults. Keeps this
+    /// mapping if the file is gone.
+    Mapped remapped() {
+        try {
+            return new Mapped(file);
+        } catch (IOException _) {
+            return this;
         }
     }
 
@@ -73,6 +86,24 @@ final class Mapped {
             throw wrong("the checksum of " + length + " bytes at offset " + at + " does not match");
         }
         return copy;
+    }
+
+    /// Verifies a section that consists of a length, its content and a CRC-32C, and returns its
+    /// end.
+    long checkSection(long at) throws CorruptDataException {
+        long length = Integer.toUnsignedLong(u32(at));
+        long end = at + 4 + length;
+        int expected = u32(end);
+        var checksum = new CRC32C();
+        // Copied first: the JVM survives a failing disk in a copy, but not in its CRC routine.
+        for (long from = at + 4; from < end; from += PIECE_BYTES) {
+            checksum.update(copy(from, Math.min(PIECE_BYTES, end - from)));
+        }
+        // Zeros would pass as an empty section.
+        if (length == 0 || expected != (int) checksum.getValue()) {
+            throw wrong("the checksum of the section at offset " + at + " does not match");
+        }
+        return end + 4;
     }
 
     Cursor at(long position) {

@@ -1,15 +1,15 @@
-package tocsin.storage.block;
+package tocsin.storage.internal;
 
 import java.util.random.RandomGenerator;
 
 /// ULIDs: a millisecond timestamp and 80 random bits, in a text form that sorts by time.
-final class Ulid {
+public final class Ulid {
     private static final String LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-    static final int LENGTH = 26;
+    private static final int LENGTH = 26;
 
     private Ulid() {}
 
-    static String next(long nowMillis, RandomGenerator random) {
+    public static String next(long nowMillis, RandomGenerator random) {
         var text = new char[LENGTH];
         long time = nowMillis;
         for (int i = 9; i >= 0; i--) {
@@ -22,7 +22,16 @@ final class Ulid {
         return new String(text);
     }
 
-    static boolean is(String name) {
+    /// The timestamp of a ULID, in epoch milliseconds.
+    public static long time(String ulid) {
+        long time = 0;
+        for (int i = 0; i < 10; i++) {
+            time = (time << 5) | LETTERS.indexOf(ulid.charAt(i));
+        }
+        return time;
+    }
+
+    public static boolean is(String name) {
         return name.length() == LENGTH && name.chars().allMatch(each -> LETTERS.indexOf(each) >= 0);
     }
 }

@@ -10,14 +10,20 @@ import org.slf4j.LoggerFactory;
 import tocsin.labels.Labels;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
+import tocsin.storage.block.BlockWriter;
 import tocsin.storage.block.Compaction;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.HeadCut;
+import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.internal.BlockDamage.FoundBy;
+import tocsin.storage.internal.BlockIntegrity;
+import tocsin.storage.internal.BlockIntegrity.Depth;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,9 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The blocks of a store, as an immutable list that one thread at a time replaces.
 final class Blocks {
@@ -40,6 +49,13 @@ final class Blocks {
     private final AtomicReference<List<Block>> current = new AtomicReference<>(List.of());
     private final Set<String> unreadable = new HashSet<>();
     private final Set<Path> obsolete = new LinkedHashSet<>();
+    private final DamagedBlocks damaged;
+
+    /// Held to record damage and to replace the list, so that a block that has left is not
+    /// recorded.
+    private final ReentrantLock listing = new ReentrantLock();
+
+    private int nextChecked;
     private final Counter compactions;
     private final Counter failedCompactions;
     private final Counter timeDeletions;
@@ -47,6 +63,7 @@ final class Blocks {
 
     Blocks(Path folder, PrometheusRegistry registry) {
         this.folder = folder;
+        damaged = new DamagedBlocks(folder, registry);
         compactions =
                 counter(
                         registry,
@@ -92,8 +109,14 @@ final class Blocks {
         return current.get().stream().mapToLong(Block::bytes).sum();
     }
 
-    /// Opens the blocks in the directory. A damaged block is logged, skipped and left on disk.
+    /// Opens the blocks of a store, which handles damage as [DamagedBlocks] describes.
     void load() throws IOException {
+        put(withoutParents(damaged.openAll().stream().map(this::watched).toList()));
+    }
+
+    /// Opens the blocks of another process. One that does not open is logged and skipped, and reads
+    /// fail on any other damage.
+    void loadReadOnly() throws IOException {
         var blocks = new ArrayList<Block>();
         for (Path each : BlockFolders.list(folder)) {
             try {
@@ -105,10 +128,124 @@ final class Blocks {
         put(withoutParents(blocks));
     }
 
-    /// Removes blocks that were compacted but not yet deleted.
+    private Block watched(Block block) {
+        block.unwrap(BlockIntegrity.class).watch(fault -> report(block, FoundBy.READ, fault));
+        return block;
+    }
+
+    private void report(Block block, FoundBy foundBy, IOException fault) {
+        listing.lock();
+        try {
+            if (current.get().contains(block) && !damaged.contains(block)) {
+                damaged.add(block, foundBy, fault);
+            }
+        } finally {
+            listing.unlock();
+        }
+    }
+
+    List<BlockDamage> damaged() {
+        return damaged.all();
+    }
+
+    Optional<Block> named(String name) {
+        return current.get().stream().filter(block -> block.folder().endsWith(name)).findFirst();
+    }
+
+    /// Records the damage in these blocks, and returns whether all are intact. Any thread may call
+    /// it.
+    boolean verify(List<Block> blocks, Depth depth, FoundBy occasion) throws IOException {
+        for (Block block : blocks) {
+            if (!damaged.contains(block)) {
+                block.unwrap(BlockIntegrity.class)
+                        .verify(depth)
+                        .ifPresent(fault -> report(block, occasion, fault));
+            }
+        }
+        return blocks.stream().noneMatch(damaged::contains);
+    }
+
+    /// Checks the structure of one block, taking turns.
+    void checkNext() throws IOException {
+        List<Block> all = current.get();
+        if (!all.isEmpty()) {
+            nextChecked = (nextChecked + 1) % all.size();
+            verify(List.of(all.get(nextChecked)), Depth.STRUCTURE, FoundBy.PERIODIC_CHECK);
+        }
+    }
+
+    /// Verifies a downloaded block and adds it, in place of a damaged one of the same name.
+    ///
+    /// @param changed receives its start once it is readable, and before the store counts as
+    ///   complete
+    Block install(Path downloaded, LongConsumer changed) throws IOException {
+        String name = String.valueOf(downloaded.getFileName());
+        if (!damaged.contains(name)) {
+            Block added = add(BlockFolders.install(downloaded, folder));
+            changed.accept(added.meta().minTime());
+            return added;
+        }
+        // Only a verified copy may displace the block. The next start removes this directory.
+        Path staging = folder.resolve(name + BlockWriter.DRAFT);
+        try {
+            Path verified = BlockFolders.install(downloaded, Files.createDirectories(staging));
+            damaged.moveAside(name);
+            Files.move(verified, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            BlockFolders.remove(staging);
+        }
+        obsolete.remove(folder.resolve(name));
+        Block copy = watched(Block.open(BlockWriter.placed(folder, name).orElseThrow()));
+        swap(named(name).stream().toList(), List.of(copy));
+        changed.accept(copy.meta().minTime());
+        damaged.forget(name);
+        return copy;
+    }
+
+    /// Removes a damaged block whose range others cover. Unless they were made from it, it may have
+    /// samples that they lack, so what is readable goes to a new block.
+    void setAside(String name, Supplier<String> names, LongConsumer changed) throws IOException {
+        Optional<Block> block = named(name);
+        if (block.isPresent()) {
+            Optional<Path> rest =
+                    isInIntactBlocks(block.get())
+                            ? Optional.empty()
+                            : block.get().unwrap(BlockIntegrity.class).salvage(folder, names.get());
+            swap(List.of(block.get()), opened(rest));
+            changed.accept(block.get().meta().minTime());
+        }
+        damaged.moveAside(name);
+        damaged.forget(name);
+    }
+
+    private boolean isInIntactBlocks(Block block) {
+        List<String> sources = block.meta().sources();
+        return !sources.isEmpty()
+                && intact(current.get())
+                        .flatMap(each -> each.meta().sources().stream())
+                        .collect(Collectors.toSet())
+                        .containsAll(sources);
+    }
+
+    private Stream<Block> intact(List<Block> blocks) {
+        return blocks.stream().filter(block -> !damaged.contains(block));
+    }
+
+    private List<Block> opened(Optional<Path> written) throws IOException {
+        return written.isPresent() ? List.of(watched(Block.open(written.get()))) : List.of();
+    }
+
+    private void swap(List<Block> removed, List<Block> added) {
+        var blocks = new ArrayList<>(current.get());
+        blocks.removeAll(removed);
+        blocks.addAll(added);
+        put(blocks);
+    }
+
+    /// Removes blocks that were compacted into an intact one, but not yet deleted.
     private List<Block> withoutParents(List<Block> blocks) {
         var replaced = new HashSet<String>();
-        for (Block block : blocks) {
+        for (Block block : intact(blocks).toList()) {
             block.meta().origin().parents().forEach(parent -> replaced.add(parent.ulid()));
         }
         var left = new ArrayList<Block>();
@@ -122,10 +259,21 @@ final class Blocks {
         return left;
     }
 
-    /// Deletes the directories of obsolete blocks. The next call retries failures.
+    /// Deletes the directories of obsolete blocks, but sets damaged ones aside. The next call
+    /// retries failures.
     void deleteObsolete() throws IOException {
-        for (Path each : List.copyOf(obsolete)) {
-            if (Files.exists(each)) {
+        // Damaged ones go last: on a full disk, their directory needs the space of the others.
+        for (Path each :
+                obsolete.stream()
+                        .sorted(
+                                Comparator.comparing(path ->
+                                        damaged.contains(String.valueOf(path.getFileName()))))
+                        .toList()) {
+            String name = String.valueOf(each.getFileName());
+            if (damaged.contains(name)) {
+                damaged.moveAside(name);
+                damaged.forget(name);
+            } else if (Files.exists(each)) {
                 BlockFolders.delete(each);
             }
             obsolete.remove(each);
@@ -135,7 +283,12 @@ final class Blocks {
     private void put(List<Block> blocks) {
         var sorted = new ArrayList<>(blocks);
         sorted.sort(Comparator.comparingLong(block -> block.meta().minTime()));
-        current.set(List.copyOf(sorted));
+        listing.lock();
+        try {
+            current.set(List.copyOf(sorted));
+        } finally {
+            listing.unlock();
+        }
     }
 
     List<Block> all() {
@@ -164,10 +317,8 @@ final class Blocks {
 
     Block add(Path folderOfBlock) throws IOException {
         compactions.inc();
-        var blocks = new ArrayList<>(current.get());
-        Block added = Block.open(folderOfBlock);
-        blocks.add(added);
-        put(blocks);
+        Block added = watched(Block.open(folderOfBlock));
+        swap(List.of(), List.of(added));
         return added;
     }
 
@@ -179,28 +330,48 @@ final class Blocks {
             ranges.add(range);
         }
         for (int i = 0; i < STEPS; i++) {
-            List<Block> mergeable =
-                    current.get().stream()
-                            .filter(block -> !unreadable.contains(block.meta().ulid()))
-                            .toList();
-            List<Block> group = Compaction.plan(mergeable, ranges);
+            List<Block> group = plan(ranges);
             if (group.isEmpty()) {
                 return;
             }
             try {
-                replace(group, Compaction.merge(folder, names.get(), group));
+                if (verify(group, Depth.CONTENTS, FoundBy.COMPACTION)) {
+                    replace(group, Compaction.merge(folder, names.get(), group));
+                } else {
+                    failedCompactions.inc();
+                }
             } catch (CorruptDataException e) {
                 // A retry would fail for ever and block all other compactions.
                 failedCompactions.inc();
-                group.forEach(block -> unreadable.add(block.meta().ulid()));
+                if (group.stream().noneMatch(damaged::contains)) {
+                    group.forEach(block -> unreadable.add(block.meta().ulid()));
+                }
                 LOG.atError()
                         .addKeyValue("blocks", group.size())
-                        .log("Compaction failed; the damaged blocks will not be compacted", e);
+                        .log("Compaction failed; the unreadable blocks will not be compacted", e);
             } catch (IOException e) {
                 failedCompactions.inc();
                 throw e;
             }
         }
+    }
+
+    /// Merges nothing across a damaged block, because peers would take the result for a copy of it.
+    private List<Block> plan(List<Long> ranges) {
+        var mergeable = new ArrayList<>(intact(current.get()).toList());
+        mergeable.removeIf(block -> unreadable.contains(block.meta().ulid()));
+        List<Block> group = Compaction.plan(mergeable, ranges);
+        while (!group.isEmpty() && spansDamage(group)) {
+            mergeable.removeAll(group);
+            group = Compaction.plan(mergeable, ranges);
+        }
+        return group;
+    }
+
+    private boolean spansDamage(List<Block> group) {
+        long from = group.getFirst().meta().minTime();
+        long to = group.getLast().meta().maxTime();
+        return damaged.all().stream().anyMatch(damage -> damage.overlaps(from, to));
     }
 
     /// Deletes the samples of a range of the series that pass all tests.
@@ -233,22 +404,18 @@ final class Blocks {
         }
     }
 
-    /// Rewrites the blocks that have tombstones.
+    /// Rewrites the intact blocks that have tombstones.
     void cleanTombstones(Supplier<String> names) throws IOException {
         for (Block block : current.get()) {
-            if (block.hasTombstones()) {
+            if (block.hasTombstones()
+                    && verify(List.of(block), Depth.CONTENTS, FoundBy.COMPACTION)) {
                 replace(List.of(block), Compaction.rewrite(folder, names.get(), block));
             }
         }
     }
 
     private void replace(List<Block> group, Optional<Path> merged) throws IOException {
-        var blocks = new ArrayList<>(current.get());
-        blocks.removeAll(group);
-        if (merged.isPresent()) {
-            blocks.add(Block.open(merged.get()));
-        }
-        put(blocks);
+        swap(group, opened(merged));
         compactions.inc();
         LOG.atInfo().addKeyValue("blocks", group.size()).log("Blocks compacted");
         group.forEach(block -> obsolete.add(block.folder()));
@@ -262,12 +429,17 @@ final class Blocks {
         var kept = new ArrayList<Block>();
         long bytes = 0;
         boolean full = false;
+        long expiredThrough = oldestMillis;
         for (Block block : current.get().reversed()) {
             bytes += block.bytes();
             full |= maxBytes > 0 && bytes > maxBytes;
             boolean old = block.meta().maxTime() <= oldestMillis;
             if (!old && !full) {
                 kept.add(block);
+                continue;
+            }
+            expiredThrough = Math.max(expiredThrough, block.meta().maxTime());
+            if (damaged.contains(block)) {
                 continue;
             }
             (old ? timeDeletions : sizeDeletions).inc();
@@ -285,7 +457,12 @@ final class Blocks {
                     obsolete.add(block.folder());
                 }
             }
-            deleteObsolete();
         }
+        for (BlockDamage damage : damaged.all()) {
+            if (!damage.partlyReadable() && damage.maxTime() <= expiredThrough) {
+                obsolete.add(folder.resolve(damage.block()));
+            }
+        }
+        deleteObsolete();
     }
 }

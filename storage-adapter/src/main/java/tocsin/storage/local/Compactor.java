@@ -18,6 +18,7 @@ import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadCut;
 import tocsin.storage.head.HeadImage.Ends;
+import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -122,6 +123,7 @@ final class Compactor {
             expireHead(oldest);
         }
         snapshots.renewIfLong();
+        blocks.checkNext();
     }
 
     /// A partial head writes no blocks or checkpoints, because they would replace the stored
@@ -181,9 +183,19 @@ final class Compactor {
         requireWholeHead();
         maintenance.lock();
         try {
-            Block copied = blocks.add(BlockFolders.install(downloaded, settings.folder()));
-            head.reportChange(copied.meta().minTime());
-            reportLate(copied);
+            reportLate(blocks.install(downloaded, head::reportChange));
+        } finally {
+            maintenance.unlock();
+        }
+    }
+
+    void setAside(BlockDamage damage, Instant now) throws IOException {
+        maintenance.lock();
+        try {
+            if (blocks.damaged().contains(damage)) {
+                blocks.setAside(
+                        damage.block(), () -> BlockNames.next(now, random), head::reportChange);
+            }
         } finally {
             maintenance.unlock();
         }
@@ -262,7 +274,7 @@ final class Compactor {
                 snapshotHead(draft, now);
             }
             for (Block block : blocks.all()) {
-                BlockFolders.link(block.folder(), draft.resolve(block.meta().ulid()));
+                BlockFolders.link(block.folder(), draft.resolve(DamagedBlocks.nameOf(block)));
             }
             Files.move(draft, all.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

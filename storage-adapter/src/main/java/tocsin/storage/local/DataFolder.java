@@ -38,7 +38,7 @@ public final class DataFolder implements SeriesSource {
         }
         var registry = new PrometheusRegistry();
         var blocks = new Blocks(folder, registry);
-        blocks.load();
+        blocks.loadReadOnly();
         var bounds = new Bounds(Duration.ofHours(2).toMillis(), 0);
         bounds.refuseBefore(blocks.end());
         var metrics = new HeadMetrics(registry);

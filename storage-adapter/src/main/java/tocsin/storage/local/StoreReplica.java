@@ -2,6 +2,10 @@ package tocsin.storage.local;
 
 import tocsin.storage.block.Block;
 import tocsin.storage.head.HeadReplica;
+import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.internal.BlockDamage.FoundBy;
+import tocsin.storage.internal.BlockIntegrity.Depth;
+import tocsin.storage.internal.StoreIntegrity;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,5 +67,34 @@ public final class StoreReplica {
     /// If false, the head lacks what an earlier process added with [HeadReplica#merge].
     public boolean startedFromSnapshot() {
         return startedFromSnapshot;
+    }
+
+    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    ///
+    /// @throws ClassCastException if there is none of this type
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(new Integrity());
+    }
+
+    private final class Integrity implements StoreIntegrity {
+        @Override
+        public List<BlockDamage> damaged() {
+            return blocks.damaged();
+        }
+
+        @Override
+        public void verify(String block, FoundBy occasion) throws IOException {
+            blocks.verify(blocks.named(block).stream().toList(), Depth.CONTENTS, occasion);
+        }
+
+        @Override
+        public void verifyAll(FoundBy occasion) throws IOException {
+            blocks.verify(blocks.all(), Depth.CONTENTS, occasion);
+        }
+
+        @Override
+        public void setAside(BlockDamage damage, Instant now) throws IOException {
+            compactor.setAside(damage, now);
+        }
     }
 }

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.internal.DamageAwareSelector;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource.Selection;
-import tocsin.promql.source.SeriesSource.Selector;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.block.Block;
@@ -14,6 +14,8 @@ import tocsin.storage.block.BlockSeries;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadSelector;
 import tocsin.storage.head.MemSeries;
+import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.internal.BlockIntegrity;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -22,11 +24,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// A cached selection over the head and the blocks. It returns the same instance while the matching
 /// head series and the overlapping blocks are unchanged.
-final class StoreSelector implements Selector {
+final class StoreSelector implements DamageAwareSelector {
     /// The cost of one selected series, in samples read.
     private static final long SERIES = 30;
 
@@ -80,6 +83,22 @@ final class StoreSelector implements Selector {
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
+        var all = new ArrayList<DamagedSeries>();
+        for (BlockDamage damage : blocks.damaged()) {
+            if (damage.maxTime() - 1 > fromExclusive && damage.minTime() <= toInclusive) {
+                blocks.named(damage.block())
+                        .map(block ->
+                                block.unwrap(BlockIntegrity.class)
+                                        .damagedSeries(tests, fromExclusive, toInclusive))
+                        .orElse(Set.of(Labels.EMPTY))
+                        .forEach(labels -> all.add(new DamagedSeries(labels, damage.foundAt())));
+            }
+        }
+        return all;
     }
 
     @Override

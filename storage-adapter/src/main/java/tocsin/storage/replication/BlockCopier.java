@@ -4,9 +4,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.durable.NewerFormatException;
-import tocsin.rules.SampleCoverage;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.replication.Protocol.BlockInfo;
 
@@ -31,8 +31,11 @@ import java.util.stream.Collectors;
 ///
 /// Each member writes its own blocks, so equal samples have different block names. A peer's block
 /// is copied if it may hold samples from a gap, or if it holds clearly more samples than this
-/// member has for its range. If it cannot be copied or read, its range counts as missing, and the
-/// other peers' blocks for that range are copied instead.
+/// member has for its range. If it cannot be copied or read, the other peers' blocks for that range
+/// are copied instead.
+///
+/// The range of a damaged local block is copied likewise. That block is set aside once this member
+/// has all of one peer's blocks for the range, and they are enough to replace it.
 final class BlockCopier {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCopier.class);
 
@@ -45,15 +48,28 @@ final class BlockCopier {
     private final ReplicationMetrics metrics;
     private final Map<String, List<BlockInfo>> offered = new HashMap<>();
 
-    /// Blocks that were copied since the start.
+    /// Blocks that were copied since the start, or since damage was last found.
     private final Set<String> copied = ConcurrentHashMap.newKeySet();
 
     /// The offered blocks whose last copy failed, and when to try each again.
-    private final Map<String, Long> retryNanos = new ConcurrentHashMap<>();
+    private final Map<Offer, Long> retryNanos = new ConcurrentHashMap<>();
 
     private volatile List<Wanted> wanted = List.of();
 
-    private record Wanted(String peer, BlockInfo block, boolean clearlyMissing) {}
+    /// The damaged blocks for which the peers have been asked.
+    private volatile List<BlockDamage> reviewed = List.of();
+
+    /// The damaged blocks that can be set aside.
+    private volatile List<BlockDamage> repaired = List.of();
+
+    /// One peer's copy of a block may be damaged, and another's intact.
+    private record Offer(String peer, String ulid) {}
+
+    private record Wanted(String peer, BlockInfo block, boolean clearlyMissing) {
+        Offer offer() {
+            return new Offer(peer, block.ulid());
+        }
+    }
 
     BlockCopier(LocalReplica local, ReplicationClient client, ReplicationMetrics metrics) {
         this.local = local;
@@ -66,14 +82,22 @@ final class BlockCopier {
         return (int) wanted.stream().mapToLong(each -> each.block().maxTime()).distinct().count();
     }
 
-    /// The end of the newest range for which samples are clearly missing.
+    /// Whether [#copyAll] has anything to do.
+    boolean hasWork() {
+        return !wanted.isEmpty()
+                || !repaired.isEmpty()
+                || !reviewed.equals(local.integrity().damaged());
+    }
+
+    /// The end of the newest range for which samples are damaged or clearly missing.
     long completeSince() {
+        long intactSince = local.integrity().completeSince();
         for (Wanted each : wanted) {
             if (each.clearlyMissing()) {
-                return each.block().maxTime();
+                return Math.max(intactSince, each.block().maxTime());
             }
         }
-        return SampleCoverage.ALL;
+        return intactSince;
     }
 
     /// Compares a peer's blocks with the local ones.
@@ -93,10 +117,25 @@ final class BlockCopier {
 
     /// Looks for blocks that are needed or have failed. Another peer may have copied them since.
     void reviewIfNeeded() throws IOException, InterruptedException {
-        if (!local.progress().neededSources().isEmpty() || !retryNanos.isEmpty()) {
-            for (String peer : client.peers()) {
+        if (!local.progress().neededSources().isEmpty()
+                || !retryNanos.isEmpty()
+                || !reviewed.isEmpty()) {
+            reviewAll();
+        }
+    }
+
+    /// A peer that fails does not keep the others from being asked.
+    private void reviewAll() throws IOException, InterruptedException {
+        IOException failure = null;
+        for (String peer : client.peers()) {
+            try {
                 review(peer);
+            } catch (IOException e) {
+                failure = e;
             }
+        }
+        if (failure != null) {
+            throw failure;
         }
     }
 
@@ -104,32 +143,42 @@ final class BlockCopier {
         lock.lock();
         try {
             List<BlockInfo> own = local.store().blocks().stream().map(BlockInfo::of).toList();
+            List<BlockDamage> damaged = local.integrity().damaged();
             Set<String> sources =
                     own.stream()
+                            .filter(block ->
+                                    damaged.stream()
+                                            .map(BlockDamage::block)
+                                            .noneMatch(block.ulid()::equals))
                             .flatMap(block -> block.sources().stream())
                             .collect(Collectors.toSet());
             Set<String> needed = local.progress().neededSources();
             needed.removeAll(sources);
             offered.keySet().retainAll(client.peers());
-            List<BlockInfo> all = offered.values().stream().flatMap(List::stream).toList();
-            retryNanos
-                    .keySet()
-                    .retainAll(all.stream().map(BlockInfo::ulid).collect(Collectors.toSet()));
-            List<BlockInfo> failed =
-                    all.stream()
-                            .filter(block -> hasFailed(block) && !isReplaced(block, sources))
+            List<BlockInfo> failed = failedBlocks(sources);
+            repaired =
+                    damaged.stream()
+                            .filter(damage ->
+                                    offered.values().stream()
+                                            .anyMatch(blocks ->
+                                                    replace(blocks, damage, own, sources)))
+                            .toList();
+            List<BlockDamage> lacking =
+                    damaged.stream()
+                            .filter(damage -> damage.hasKnownRange() && !repaired.contains(damage))
                             .toList();
             var chosen = new ArrayList<Wanted>();
             offered.forEach((peer, blocks) -> {
                 for (BlockInfo block : blocks) {
                     boolean missing = SampleCounts.isMissing(block, blocks, own);
                     if (has(block, sources)
-                            || (!missing && hasFailed(block) && !failed.contains(block))
+                            || (!missing && hasFailed(peer, block) && !failed.contains(block))
                             || !isRetained(block, own)) {
                         block.sources().forEach(needed::remove);
-                    } else if (failed.stream().anyMatch(block::overlaps)) {
-                        chosen.add(new Wanted(peer, block, missing || hasFailed(block)));
-                    } else if (missing || !Collections.disjoint(needed, block.sources())) {
+                    } else if (missing
+                            || !Collections.disjoint(needed, block.sources())
+                            || failed.stream().anyMatch(block::overlaps)
+                            || lacking.stream().anyMatch(damage -> overlap(damage, block))) {
                         chosen.add(new Wanted(peer, block, missing));
                     }
                 }
@@ -148,8 +197,60 @@ final class BlockCopier {
         return copied.contains(block.ulid()) || ownSources.containsAll(block.sources());
     }
 
-    private boolean hasFailed(BlockInfo block) {
-        return retryNanos.containsKey(block.ulid());
+    private boolean hasFailed(String peer, BlockInfo block) {
+        return retryNanos.containsKey(new Offer(peer, block.ulid()));
+    }
+
+    /// The blocks whose copy has failed and that nothing has replaced. Forgets the failures of
+    /// blocks that are no longer offered.
+    private List<BlockInfo> failedBlocks(Set<String> ownSources) {
+        var failed = new HashMap<Offer, BlockInfo>();
+        offered.forEach((peer, blocks) ->
+                blocks.forEach(block -> failed.put(new Offer(peer, block.ulid()), block)));
+        retryNanos.keySet().retainAll(failed.keySet());
+        failed.keySet().retainAll(retryNanos.keySet());
+        return failed.values().stream().filter(block -> !isReplaced(block, ownSources)).toList();
+    }
+
+    private static boolean overlap(BlockDamage damage, BlockInfo block) {
+        return damage.overlaps(block.minTime(), block.maxTime());
+    }
+
+    /// Whether this member has intact copies of one peer's blocks that replace a damaged block.
+    private boolean replace(
+            List<BlockInfo> peers,
+            BlockDamage damage,
+            List<BlockInfo> own,
+            Set<String> ownSources) {
+        List<BlockInfo> blocks =
+                peers.stream()
+                        .filter(block -> overlap(damage, block) && isRetained(block, own))
+                        .toList();
+        if (blocks.isEmpty()) {
+            return false;
+        }
+        if (!damage.hasKnownRange()) {
+            return blocks.stream().noneMatch(block -> SampleCounts.isMissing(block, peers, own));
+        }
+        return blocks.stream().allMatch(block -> ownSources.containsAll(block.sources()))
+                && suffice(blocks, damage);
+    }
+
+    /// A peer may have only a part of the range. Counts show that best, unless a deletion has
+    /// changed them.
+    private boolean suffice(List<BlockInfo> blocks, BlockDamage damage) {
+        long from =
+                Math.max(
+                        damage.minTime(),
+                        local.clock().millis() - local.store().settings().retention().toMillis());
+        if (damage.samples() > 0
+                && local.deletions().all().stream()
+                        .noneMatch(
+                                deletion -> damage.overlaps(deletion.from(), deletion.to() + 1))) {
+            return SampleCounts.suffice(blocks, damage, from);
+        }
+        return blocks.stream().anyMatch(block -> block.minTime() <= from)
+                && blocks.stream().anyMatch(block -> block.maxTime() >= damage.maxTime());
     }
 
     /// Whether this member has another peer's blocks for the range, and they hold as many samples.
@@ -179,16 +280,24 @@ final class BlockCopier {
         if (local.head().isPartial()) {
             return;
         }
+        List<BlockDamage> damaged = local.integrity().damaged();
+        boolean isNew = !reviewed.containsAll(damaged);
+        reviewed = damaged;
+        if (isNew) {
+            copied.clear();
+            reviewAll();
+        }
         if (!wanted.isEmpty()) {
             choose(); // The peer of a block that waits for its retry may have left.
         }
+        setAsideRepaired();
         for (Optional<Wanted> due = next(); due.isPresent(); due = next()) {
             Wanted next = due.get();
             try {
                 copy(next.peer(), next.block());
             } catch (IOException e) {
                 if (!(e instanceof ReplicationClient.UnreachableException)) {
-                    retryNanos.put(next.block().ulid(), local.nanos());
+                    retryNanos.put(next.offer(), local.nanos());
                 }
                 // The peer may have compacted the block.
                 review(next.peer());
@@ -196,6 +305,17 @@ final class BlockCopier {
             } finally {
                 choose();
             }
+            setAsideRepaired();
+        }
+    }
+
+    /// After a failure, the next review tries again.
+    private void setAsideRepaired() throws IOException {
+        List<BlockDamage> due = repaired;
+        repaired = List.of();
+        for (BlockDamage damage : due) {
+            local.integrity().setAside(damage, local.clock().instant());
+            choose();
         }
     }
 
@@ -205,7 +325,7 @@ final class BlockCopier {
         Wanted retry = null;
         long longestDue = -1;
         for (Wanted each : wanted) {
-            Long due = retryNanos.get(each.block().ulid());
+            Long due = retryNanos.get(each.offer());
             if (due == null) {
                 return Optional.of(each);
             }
@@ -255,7 +375,9 @@ final class BlockCopier {
                                     + " has a readable one");
             metrics.unreadableBlocks.inc();
             BlockFolders.remove(directory);
-            retryNanos.put(block.ulid(), local.nanos() + UNREADABLE_RETRY_INTERVAL.toNanos());
+            retryNanos.put(
+                    new Offer(peer, block.ulid()),
+                    local.nanos() + UNREADABLE_RETRY_INTERVAL.toNanos());
             return;
         }
         if (fillsGap) {
@@ -263,7 +385,7 @@ final class BlockCopier {
             local.arrivals().record(block.minTime(), false);
             local.arrivals().recordSource(local.progress().cursor(peer).storeId());
         }
-        retryNanos.remove(block.ulid());
+        retryNanos.keySet().removeIf(offer -> offer.ulid().equals(block.ulid()));
         copied.add(block.ulid());
     }
 

@@ -5,6 +5,8 @@ import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
+import tocsin.storage.internal.StoreIntegrity;
+import tocsin.storage.local.LocalStore;
 
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +50,12 @@ public final class CoverageWarnings implements SeriesSource {
         };
     }
 
-    private static String warning(long since) {
+    private String warning(long since) {
+        if (store instanceof LocalStore local
+                && local.replica().unwrap(StoreIntegrity.class).completeSince() == since) {
+            return "results may be incomplete: this member has a damaged block with samples up to "
+                    + Instant.ofEpochMilli(since);
+        }
         if (since == SampleCoverage.OVER_CAPACITY) {
             return "results may be incomplete: this member does not have enough memory for all"
                     + " series";

@@ -1,11 +1,13 @@
 package tocsin.storage.replication;
 
+import tocsin.storage.codec.ByteOut;
 import tocsin.storage.replication.Protocol.FilePart;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
@@ -27,6 +29,14 @@ final class FileTransfer {
             file.readFully(bytes);
             return new FilePart(bytes, bytes.length == 0 ? checksum(path) : 0);
         }
+    }
+
+    /// A part of a short file that no release accepts in a block.
+    static FilePart unreadable(long offset) {
+        byte[] bytes = "damaged".getBytes(StandardCharsets.US_ASCII);
+        return offset == 0
+                ? new FilePart(bytes, 0)
+                : new FilePart(new byte[0], ByteOut.crc(bytes, 0, bytes.length));
     }
 
     /// Downloads what `path` still lacks. An empty source leaves no file.

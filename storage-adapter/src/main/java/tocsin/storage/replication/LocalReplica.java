@@ -2,6 +2,7 @@ package tocsin.storage.replication;
 
 import tocsin.loop.BlockingScheduler;
 import tocsin.storage.head.HeadReplica;
+import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreReplica;
 
@@ -49,6 +50,10 @@ record LocalReplica(
 
     long nanos() {
         return scheduler.monotonicNanos();
+    }
+
+    StoreIntegrity integrity() {
+        return store.unwrap(StoreIntegrity.class);
     }
 
     HeadReplica head() {

@@ -6,6 +6,7 @@ import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.internal.BlockDamage.FoundBy;
 import tocsin.storage.replication.Protocol.BlockInfo;
 import tocsin.storage.replication.Protocol.CopyPlan;
 import tocsin.storage.replication.Protocol.CopyRequest;
@@ -33,6 +34,10 @@ final class ReplicationServer {
     private final LocalReplica local;
     private final ReplicationLog log;
     private final ReplicationSettings settings;
+
+    /// The last block that took so long to verify that the request may have timed out. Verifying it
+    /// for each retry would never let the copy end.
+    private volatile String slowlyVerified = "";
 
     ReplicationServer(LocalReplica local, ReplicationLog log, ReplicationSettings settings) {
         this.local = local;
@@ -148,9 +153,37 @@ final class ReplicationServer {
                 Path file = block.folder().resolve(name);
                 boolean omitted =
                         name.equals("tombstones") && !block.hasTombstones() && !Files.exists(file);
-                return omitted ? new FilePart(new byte[0], 0) : FileTransfer.read(file, offset);
+                return omitted ? new FilePart(new byte[0], 0) : part(ulid, file, offset);
             }
         }
         throw new IOException("the block was compacted or deleted");
+    }
+
+    /// Releases up to 0.5.0 do not verify a copy, so the block is verified here before its last
+    /// file. A damaged one stays on offer, which shows peers that they lack its range. They get
+    /// unreadable files, and then ask another member; an error would only be retried.
+    private FilePart part(String ulid, Path file, long offset) throws IOException {
+        if (offset == 0 && file.endsWith(BlockInfo.MUTABLE_FILES.getLast())) {
+            verify(ulid);
+        }
+        if (local.integrity().isDamaged(ulid) && Files.exists(file)) {
+            return FileTransfer.unreadable(offset);
+        }
+        try {
+            return FileTransfer.read(file, offset);
+        } catch (IOException e) {
+            verify(ulid);
+            throw e;
+        }
+    }
+
+    private void verify(String ulid) throws IOException {
+        if (!ulid.equals(slowlyVerified)) {
+            long start = local.nanos();
+            local.integrity().verify(ulid, FoundBy.PEER_REQUEST);
+            if (local.nanos() - start > settings.copyTimeout().toNanos() / 2) {
+                slowlyVerified = ulid;
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package tocsin.storage.replication;
 
+import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.replication.Protocol.BlockInfo;
 
 import java.util.List;
@@ -29,6 +30,13 @@ final class SampleCounts {
             }
         }
         return estimate(peers, from, to) - estimate(own, from, to) > tolerated;
+    }
+
+    /// Whether blocks have about as many samples as a damaged one had from a time on.
+    static boolean suffice(List<BlockInfo> blocks, BlockDamage damage, long from) {
+        double share = (double) (damage.maxTime() - from) / (damage.maxTime() - damage.minTime());
+        return blocks.stream().mapToLong(BlockInfo::samples).sum()
+                >= (1 - TOLERANCE) * share * damage.samples();
     }
 
     /// Assumes that each block's samples are spread evenly.

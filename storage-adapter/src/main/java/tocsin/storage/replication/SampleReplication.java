@@ -51,6 +51,7 @@ import java.util.random.RandomGenerator;
 ///   needed. It is saved after those samples, so a crash can only make the next copy longer.
 /// - A member that knows that it lacks a range reports it in [#completeSince], until it has the
 ///   samples or no live peer offers them. A failed copy changes nothing.
+/// - A damaged block counts as lacking until it is replaced or expires, and is never copied.
 /// - Members exchange deletions before each copy ([DeletionLog]), and again if one arrives
 ///   meanwhile ([DeletionBarrier]), so no copy restores a sample.
 ///
@@ -180,8 +181,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         workers.onClose(() -> client.retainFor(Set.of()));
         Runnable copySamples =
                 workers.onDemand("copy recent samples", this::lacksSamples, this::fillGaps);
-        Runnable copyBlocks =
-                workers.onDemand("copy blocks", () -> blocks.pending() > 0, blocks::copyAll);
+        Runnable copyBlocks = workers.onDemand("copy blocks", blocks::hasWork, blocks::copyAll);
         workers.repeat(
                 "follow membership",
                 settings.retryInterval(),

@@ -6,6 +6,8 @@ import org.slf4j.LoggerFactory;
 import tocsin.history.DiskHistory;
 import tocsin.server.cli.backup.ArchiveWriter;
 import tocsin.storage.block.BlockFolders;
+import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
@@ -31,6 +33,9 @@ public record BackupSource(
 
     /// Samples are captured after the maps, so that they cover every evaluation in the rule state.
     void writeTo(OutputStream out, boolean withSamples) throws IOException {
+        if (withSamples) {
+            verifyBlocks();
+        }
         Instant now = Instant.now();
         Map<String, Iterable<byte[]>> state = maps.get();
         Optional<Path> samples =
@@ -56,6 +61,17 @@ public record BackupSource(
             }
         }
         LOG.atInfo().addKeyValue("samples", withSamples).log("Backup completed");
+    }
+
+    /// A damaged block is archived with its marker, so a restored member knows of the damage.
+    private void verifyBlocks() throws IOException {
+        StoreIntegrity integrity = store.replica().unwrap(StoreIntegrity.class);
+        integrity.verifyAll(BlockDamage.FoundBy.BACKUP);
+        for (BlockDamage damage : integrity.damaged()) {
+            LOG.atWarn()
+                    .addKeyValue("block", damage.block())
+                    .log("The backup may lack samples of a damaged block; back up another member");
+        }
     }
 
     /// History files are append-only, and their reader ignores an incomplete last record.

@@ -20,6 +20,8 @@ import tocsin.server.member.environment.StartException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.RemoteWriteReceiver;
+import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.otlp.OtlpMetrics;
 import tocsin.storage.otlp.OtlpReceiver;
@@ -172,7 +174,18 @@ public final class SampleIngestion implements SampleCoverage {
 
     @Override
     public long completeSince() {
-        return replication.isPresent() ? replication.get().completeSince() : ALL;
+        return replication.isPresent()
+                ? replication.get().completeSince()
+                : integrity().completeSince();
+    }
+
+    /// This member's damaged blocks that have not been replaced. Does not block.
+    public List<BlockDamage> damagedBlocks() {
+        return integrity().damaged();
+    }
+
+    private StoreIntegrity integrity() {
+        return store.replica().unwrap(StoreIntegrity.class);
     }
 
     /// The progress of catching up; empty if samples are not replicated.
