@@ -262,16 +262,19 @@ final class Blocks {
     /// Deletes the directories of obsolete blocks, but sets damaged ones aside. The next call
     /// retries failures.
     void deleteObsolete() throws IOException {
-        // Damaged ones go last: on a full disk, their directory needs the space of the others.
-        for (Path each :
-                obsolete.stream()
-                        .sorted(
-                                Comparator.comparing(path ->
-                                        damaged.contains(String.valueOf(path.getFileName()))))
-                        .toList()) {
+        for (Path each : List.copyOf(obsolete)) {
             String name = String.valueOf(each.getFileName());
             if (damaged.contains(name)) {
-                damaged.moveAside(name);
+                try {
+                    damaged.moveAside(name);
+                } catch (IOException e) {
+                    // On a full disk, this must not keep retention from freeing space.
+                    LOG.atWarn()
+                            .addKeyValue("block", name)
+                            .addKeyValue("err", e)
+                            .log("Setting a damaged block aside failed; it will be retried");
+                    continue;
+                }
                 damaged.forget(name);
             } else if (Files.exists(each)) {
                 BlockFolders.delete(each);
@@ -431,7 +434,8 @@ final class Blocks {
         boolean full = false;
         long expiredThrough = oldestMillis;
         for (Block block : current.get().reversed()) {
-            bytes += block.bytes();
+            // Counted beside its replacement, a damaged block would push out intact ones.
+            bytes += damaged.contains(block) ? 0 : block.bytes();
             full |= maxBytes > 0 && bytes > maxBytes;
             boolean old = block.meta().maxTime() <= oldestMillis;
             if (!old && !full) {

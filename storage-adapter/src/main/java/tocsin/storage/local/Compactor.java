@@ -116,14 +116,18 @@ final class Compactor {
         writeClosed(now);
         closing = complete(now.toEpochMilli());
         closing.ifPresent(end -> head.bounds().refuseBefore(end));
-        long range = settings.blockRange().toMillis();
-        long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
-        blocks.compact(range, largest, () -> BlockNames.next(now, random));
+        compact(now);
         if (head.bounds().oldest() < oldest && head.bounds().newest() < oldest) {
             expireHead(oldest);
         }
         snapshots.renewIfLong();
         blocks.checkNext();
+    }
+
+    private void compact(Instant now) throws IOException {
+        long range = settings.blockRange().toMillis();
+        long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
+        blocks.compact(range, largest, () -> BlockNames.next(now, random));
     }
 
     /// A partial head writes no blocks or checkpoints, because they would replace the stored
@@ -195,6 +199,8 @@ final class Compactor {
             if (blocks.damaged().contains(damage)) {
                 blocks.setAside(
                         damage.block(), () -> BlockNames.next(now, random), head::reportChange);
+                // Otherwise size retention would count its readable samples and their copy.
+                compact(now);
             }
         } finally {
             maintenance.unlock();

@@ -161,7 +161,7 @@ final class BlockCopier {
                             .filter(damage ->
                                     offered.values().stream()
                                             .anyMatch(blocks ->
-                                                    replace(blocks, damage, own, sources)))
+                                                    isRepairedBy(blocks, damage, own, sources)))
                             .toList();
             List<BlockDamage> lacking =
                     damaged.stream()
@@ -217,7 +217,7 @@ final class BlockCopier {
     }
 
     /// Whether this member has intact copies of one peer's blocks that replace a damaged block.
-    private boolean replace(
+    private boolean isRepairedBy(
             List<BlockInfo> peers,
             BlockDamage damage,
             List<BlockInfo> own,

@@ -21,6 +21,8 @@ import tocsin.promql.internal.DamageAwareSelector;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.storage.block.Block;
+import tocsin.storage.block.BlockFolders;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.internal.BlockDamage;
@@ -323,6 +325,52 @@ final class DamagedBlocksTest {
                     .containsExactly(FoundBy.COMPACTION);
             assertThat(block).exists();
         }
+    }
+
+    @Test
+    void aRepairCostsNoBlockUnderASizeLimit() throws Exception {
+        Path copy = fill("b", BlockFault.SERIES);
+        long bytes;
+        try (var store = open("a")) {
+            bytes = store.replica().blocks().stream().mapToLong(Block::bytes).sum();
+        }
+        BlockFault.CHUNKS_SHORT.applyTo(block);
+        StoreSettings settings =
+                StoreSettings.of(folder.resolve("a"))
+                        .withRetention(Duration.ofDays(15), bytes + bytes / 6);
+        try (var store = LocalStore.open(settings, new PrometheusRegistry(), random)) {
+            store.replica().install(copy);
+            store.maintain(NOW);
+            integrity(store).setAside(integrity(store).damaged().getFirst(), NOW);
+            store.maintain(NOW);
+            assertThat(Contents.of(store)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void retentionGoesOnIfABlockCannotBeSetAside() throws Exception {
+        BlockFault.CHUNKS_SHORT.applyTo(block);
+        Files.createFile(aside().getParent());
+        try (var store = open("a")) {
+            store.maintain(NOW.plus(Duration.ofDays(400)));
+            assertThat(BlockFolders.list(folder.resolve("a"))).containsExactly(block);
+        }
+    }
+
+    @Test
+    void anIntactMemberStaysCompleteIfItCannotCopyAPeersBlock() throws Exception {
+        fill("b", BlockFault.SERIES);
+        // Blocks that overlap are copied whatever their counts are.
+        Path overlapping = fill("c", 2);
+        Files.move(overlapping, block.resolveSibling(overlapping.getFileName()));
+        BlockFault.CHUNKS_SHORT.applyTo(block);
+        cluster.dropped = new ReplicaCluster.Request("a", "b", Protocol.FILE)::equals;
+        cluster.start("a", "b");
+        eventually(() -> {
+            assertThat(cluster.get("b").count("unreadable_blocks")).isOne();
+            assertThat(cluster.get("b").store().blocks()).hasSize(4);
+            assertThat(completeSince("b")).isEqualTo(SampleCoverage.ALL);
+        });
     }
 
     @Test
