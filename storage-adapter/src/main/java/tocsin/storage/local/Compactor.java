@@ -18,6 +18,7 @@ import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadCut;
 import tocsin.storage.head.HeadImage.Ends;
+import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -115,13 +116,18 @@ final class Compactor {
         writeClosed(now);
         closing = complete(now.toEpochMilli());
         closing.ifPresent(end -> head.bounds().refuseBefore(end));
-        long range = settings.blockRange().toMillis();
-        long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
-        blocks.compact(range, largest, () -> BlockNames.next(now, random));
+        compact(now);
         if (head.bounds().oldest() < oldest && head.bounds().newest() < oldest) {
             expireHead(oldest);
         }
         snapshots.renewIfLong();
+        blocks.checkNext();
+    }
+
+    private void compact(Instant now) throws IOException {
+        long range = settings.blockRange().toMillis();
+        long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
+        blocks.compact(range, largest, () -> BlockNames.next(now, random));
     }
 
     /// A partial head writes no blocks or checkpoints, because they would replace the stored
@@ -181,9 +187,21 @@ final class Compactor {
         requireWholeHead();
         maintenance.lock();
         try {
-            Block copied = blocks.add(BlockFolders.install(downloaded, settings.folder()));
-            head.reportChange(copied.meta().minTime());
-            reportLate(copied);
+            reportLate(blocks.install(downloaded, head::reportChange));
+        } finally {
+            maintenance.unlock();
+        }
+    }
+
+    void setAside(BlockDamage damage, Instant now) throws IOException {
+        maintenance.lock();
+        try {
+            if (blocks.damaged().contains(damage)) {
+                blocks.setAside(
+                        damage.block(), () -> BlockNames.next(now, random), head::reportChange);
+                // Otherwise size retention would count its readable samples and their copy.
+                compact(now);
+            }
         } finally {
             maintenance.unlock();
         }
@@ -262,7 +280,7 @@ final class Compactor {
                 snapshotHead(draft, now);
             }
             for (Block block : blocks.all()) {
-                BlockFolders.link(block.folder(), draft.resolve(block.meta().ulid()));
+                BlockFolders.link(block.folder(), draft.resolve(DamagedBlocks.nameOf(block)));
             }
             Files.move(draft, all.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
