@@ -3,6 +3,9 @@ package tocsin.server.environment;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
 import tocsin.mesh.atomix.AtomixLinks;
@@ -27,6 +30,7 @@ import java.util.function.Consumer;
 
 /// The connection to a member's peers, over Atomix.
 record MeshConnection(Links links, Optional<String> address) implements Connection {
+    private static final Logger LOG = LoggerFactory.getLogger(MeshConnection.class);
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
 
     /// Joins the cluster, unless clustering is off.
@@ -95,13 +99,19 @@ record MeshConnection(Links links, Optional<String> address) implements Connecti
         if (!listen.getAddress().isAnyLocalAddress()) {
             return new InetSocketAddress(listen.getAddress(), port);
         }
-        Optional<InetAddress> found = PrivateAddress.find(cluster.security().publicAddress());
+        Optional<InetAddress> found =
+                PrivateAddress.choose(
+                        HostNetwork.read(cluster.peers()), cluster.security().publicAddress());
         if (found.isEmpty() && !cluster.peers().isEmpty()) {
             throw new StartException(
                     "no private IP found, explicit advertise addr not provided:"
                             + " name one with --cluster.advertise-address");
         }
-        return new InetSocketAddress(found.orElse(InetAddress.getLoopbackAddress()), port);
+        InetAddress chosen = found.orElse(InetAddress.getLoopbackAddress());
+        LOG.atInfo()
+                .addKeyValue("address", new HostPort(chosen.getHostAddress(), port))
+                .log("Chose the address to advertise to peers");
+        return new InetSocketAddress(chosen, port);
     }
 
     /// Empty if clustering is off.

@@ -20,8 +20,8 @@ final class ClusterFlags {
             names = "--cluster.advertise-address",
             paramLabel = "ADDRESS",
             description =
-                    "Address that peers connect to (default: the listen address, or a"
-                            + " private IP).")
+                    "Address that peers connect to (default: the listen address, or the"
+                            + " private IP from which they are reached).")
     String advertise = "";
 
     @Option(
