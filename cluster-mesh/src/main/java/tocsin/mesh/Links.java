@@ -1,6 +1,7 @@
 package tocsin.mesh;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Membership and messaging, implemented over Atomix and by the simulation. Messages may be lost,
 /// duplicated or reordered, but not truncated.
@@ -24,7 +25,7 @@ public interface Links {
     }
 
     /// The number of configured peers. A name with several addresses, such as a headless Service,
-    /// counts once for each.
+    /// counts once for each. Addresses at which the same member answers count as one.
     default int named() {
         return 0;
     }
@@ -60,6 +61,11 @@ public interface Links {
 
     /// Sets the receiver of frames, which is called on any thread.
     void receive(Receiver receiver);
+
+    /// An interface of an `internal` package that these links provide, if they do.
+    default <T> Optional<T> unwrap(Class<T> type) {
+        return Optional.empty();
+    }
 
     /// Another member.
     ///

@@ -58,7 +58,8 @@ final class MeshMetrics {
         lag =
                 gauge(
                         "replication_lag_seconds",
-                        "Age of the oldest change that a live peer has not acknowledged.",
+                        "Age of the oldest change that a live peer has not acknowledged, or for how"
+                                + " long a running peer has been unreachable.",
                         MAP);
         skew =
                 gauge(

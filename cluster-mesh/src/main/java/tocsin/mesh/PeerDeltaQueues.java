@@ -3,6 +3,8 @@ package tocsin.mesh;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
+import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.replica.MapSchema;
 
 import java.time.Duration;
@@ -34,6 +36,7 @@ final class PeerDeltaQueues<K> {
 
     private final EventLoop loop;
     private final Links links;
+    private final Reachability reachability;
     private final MeshTiming timing;
     private final MeshMetrics metrics;
     private final Map<String, PeerDeltaQueue<K>> live = new TreeMap<>();
@@ -53,6 +56,7 @@ final class PeerDeltaQueues<K> {
         this.awaitsAll = schema.isContended() || schema.isReadAfterWrite();
         this.loop = loop;
         this.links = with.links();
+        this.reachability = links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN);
         this.timing = with.timing();
         this.metrics = with.metrics();
         this.relay = new Relay(links.self(), List.of(links.self()));
@@ -286,7 +290,8 @@ final class PeerDeltaQueues<K> {
         return !known || busy.isEmpty();
     }
 
-    /// The age of the oldest change that a live peer has not acknowledged.
+    /// The age of the oldest change that a live peer has not acknowledged. A running peer that
+    /// cannot be reached is behind by as long as that has lasted.
     double lagSeconds() {
         long max = 0;
         for (String peer : busy) {
@@ -294,6 +299,9 @@ final class PeerDeltaQueues<K> {
             if (known && queue != null) {
                 max = Math.max(max, queue.behindNanos(loop.monotonicNanos()));
             }
+        }
+        for (UnreachablePeer peer : reachability.unreachable()) {
+            max = Math.max(max, peer.duration().toNanos());
         }
         return max / 1e9;
     }

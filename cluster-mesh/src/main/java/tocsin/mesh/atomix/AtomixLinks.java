@@ -6,12 +6,15 @@ import io.atomix.utils.net.Address;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
+import tocsin.mesh.internal.Handshakes.Identity;
+import tocsin.mesh.internal.Reachability;
 import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -67,9 +70,14 @@ public final class AtomixLinks implements Links, AutoCloseable {
             Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
             throws MeshException, InterruptedException {
         WireMessaging wire = wire(refusals, settings, capabilities);
-        var membership = new Membership(settings.timing(), wire);
         var seeds =
-                new Seeds(settings.seeds(), settings.lookUpInterval(), settings.resolveTimeout());
+                new Seeds(
+                        settings.seeds(),
+                        settings.listen(),
+                        settings.lookUpInterval(),
+                        settings.resolveTimeout());
+        var identity = new Identity(settings.name(), WireMessaging.text(self(settings)));
+        var membership = new Membership(identity, settings.timing(), wire, seeds);
         var cluster =
                 new AtomixServices(
                         Member.member(MemberId.from(settings.name()), self(settings)),
@@ -101,7 +109,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         settings.name(),
                         settings.label(),
                         settings.listen(),
-                        self.host() + ":" + self.port(),
+                        WireMessaging.text(self),
                         settings.trust(),
                         settings.connectTimeout()),
                 self,
@@ -136,13 +144,20 @@ public final class AtomixLinks implements Links, AutoCloseable {
                 .toList();
     }
 
+    /// A peer's address as membership and the transport write it: without the brackets of IPv6.
+    static String dialledAt(Peer peer) {
+        return peer.address().replace("[", "").replace("]", "");
+    }
+
     private Set<String> addresses() {
-        return livePeers.peers().stream().map(Peer::address).collect(Collectors.toSet());
+        return livePeers.peers().stream().map(AtomixLinks::dialledAt).collect(Collectors.toSet());
     }
 
     @Override
     public int named() {
-        return seeds.named(address -> formerAddresses.isLeft(address, this::expected));
+        return membership
+                .addressBook()
+                .peersAt(seeds.named(), address -> formerAddresses.isLeft(address, this::expected));
     }
 
     private Set<String> expected() {
@@ -153,7 +168,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
 
     @Override
     public int failed() {
-        return membership.missing().size();
+        return membership.addressBook().failed();
     }
 
     @Override
@@ -197,7 +212,25 @@ public final class AtomixLinks implements Links, AutoCloseable {
     }
 
     @Override
+    public <T> Optional<T> unwrap(Class<T> type) {
+        Reachability reachability = () -> membership.addressBook().unreachable();
+        return Optional.of(reachability).filter(type::isInstance).map(type::cast);
+    }
+
+    /// Whether another member answers where a live peer advertises.
+    boolean leadsElsewhere(String peer) {
+        Member member = membership.getMember(MemberId.from(peer));
+        return member != null
+                && membership
+                        .addressBook()
+                        .leadsElsewhere(peer, WireMessaging.text(member.address()));
+    }
+
+    @Override
     public void send(String to, byte[] frame) {
+        if (leadsElsewhere(to)) {
+            return;
+        }
         cluster.communication()
                 .unicast(SUBJECT, frame, Function.identity(), MemberId.from(to), true);
     }
@@ -206,7 +239,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
     public void renew(String to) {
         Member member = cluster.members().getMember(MemberId.from(to));
         if (member != null) {
-            wire.renew(member.address().toString(), Lane.STATE);
+            wire.renew(WireMessaging.text(member.address()), Lane.STATE);
         }
     }
 

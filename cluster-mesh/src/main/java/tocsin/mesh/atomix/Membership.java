@@ -19,14 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.LoopThread;
+import tocsin.mesh.internal.Handshakes.Identity;
+import tocsin.mesh.internal.Handshakes.Result;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.mesh.swim.Claim;
 import tocsin.mesh.swim.Health;
 import tocsin.mesh.swim.Network;
 import tocsin.mesh.swim.Observer;
+import tocsin.mesh.swim.Standing;
 import tocsin.mesh.swim.Swim;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.mesh.wire.Lane;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +43,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/// Adapts [Swim] to Atomix's membership interface.
+/// Adapts [Swim] to Atomix's membership interface, and keeps the [AddressBook].
 final class Membership
         extends AbstractListenerManager<GroupMembershipEvent, GroupMembershipEventListener>
         implements GroupMembershipProtocol, Network, Observer {
@@ -46,15 +54,26 @@ final class Membership
     private static final String SUBJECT = "swim";
     private static final int LOOP_LIMIT = 20_000;
     private static final long FAREWELL_TRAVELS_MILLIS = 100;
+    private static final Duration VERIFY_INTERVAL = Duration.ofSeconds(1);
+
+    /// For how many reconnect intervals a report outlasts its evidence; seeds are dialled in every
+    /// fifth. Lower lets reports flap; higher keeps reporting a peer that has stopped.
+    private static final int REPORT_INTERVALS = 15;
+
+    /// Connections are not replaced more often than this, whatever the reconnect interval.
+    private static final Duration SHORTEST_RECONNECT = Duration.ofSeconds(2);
 
     private final SwimTiming timing;
     private final WireMessaging wire;
+    private final Seeds seeds;
     private final LoopThread loop = new LoopThread("mesh-loop", LOOP_LIMIT);
     private volatile List<String> missing = List.of();
     private volatile Health.Reading health = Health.Reading.WELL;
     private volatile Map<MemberId, Member> members = Map.of();
+    private volatile AddressBook.Snapshot snapshot;
 
     // Confined to the loop.
+    private final AddressBook book;
     private @Nullable Swim swim;
 
     /// A live member.
@@ -74,9 +93,14 @@ final class Membership
         }
     }
 
-    Membership(SwimTiming timing, WireMessaging wire) {
+    Membership(Identity self, SwimTiming timing, WireMessaging wire, Seeds seeds) {
         this.timing = timing;
         this.wire = wire;
+        this.seeds = seeds;
+        Duration reconnect =
+                Collections.max(List.of(timing.reconnectInterval(), SHORTEST_RECONNECT));
+        this.book = new AddressBook(self, reconnect.multipliedBy(REPORT_INTERVALS));
+        this.snapshot = book.snapshot(seeds.named(), loop.monotonicNanos());
         wire.dispatcher().whenUnreachable(address -> on(swim -> swim.unreachable(address)));
     }
 
@@ -127,9 +151,79 @@ final class Membership
                     var started = new Swim(self.id().id(), address, timing, loop, this, ears);
                     swim = started;
                     started.seeds(addresses(discovery));
+                    wire.handshakes().ifPresent(each -> each.whenGreeted(this::greeted));
                     started.start();
+                    verifyPeriodically();
                 },
                 loop);
+    }
+
+    private void greeted(Identity peer) {
+        try {
+            // Validates the address before it is dialled.
+            var _ = new Claim(peer.name(), peer.address(), 0, Standing.ALIVE, "");
+        } catch (IllegalArgumentException _) {
+            refused("frame");
+            return;
+        }
+        on(_ -> {
+            if (!book.greeted(peer, loop.monotonicNanos())) {
+                refused("members");
+            }
+        });
+    }
+
+    private void verifyPeriodically() {
+        var _ = loop.after(VERIFY_INTERVAL, this::verifyPeriodically);
+        book.expire(seeds.named(), loop.monotonicNanos());
+        verify();
+    }
+
+    private void verify() {
+        publishBook();
+        book.toVerify().forEach(address -> identify(address, _ -> {}));
+    }
+
+    /// Records who answers at an address, and passes that member on.
+    private void identify(String address, Consumer<Identity> whenAnswered) {
+        Consumer<Result> record =
+                result -> {
+                    book.dialled(address, result, loop.monotonicNanos());
+                    publishBook();
+                    if (result instanceof Identity member) {
+                        whenAnswered.accept(member);
+                    }
+                };
+        wire.handshakes()
+                .ifPresent(each -> {
+                    var _ =
+                            each.identify(address)
+                                    .thenAccept(result -> on(_ -> record.accept(result)));
+                });
+    }
+
+    private void publishBook() {
+        List<UnreachablePeer> before = snapshot.unreachable();
+        snapshot = book.snapshot(seeds.named(), loop.monotonicNanos());
+        for (UnreachablePeer peer : snapshot.unreachable()) {
+            if (before.stream().noneMatch(known -> isSameProblem(known, peer))) {
+                LOG.atWarn()
+                        .addKeyValue("address", peer.address())
+                        .addKeyValue("reason", peer.cause().code())
+                        .addKeyValue("err", peer.message())
+                        .log("A running peer is unreachable; notifications may be duplicated");
+            }
+        }
+    }
+
+    private static boolean isSameProblem(UnreachablePeer one, UnreachablePeer other) {
+        return one.name().equals(other.name())
+                && one.address().equals(other.address())
+                && one.cause() == other.cause();
+    }
+
+    AddressBook.Snapshot addressBook() {
+        return snapshot;
     }
 
     private static Set<String> addresses(NodeDiscoveryService discovery) {
@@ -146,10 +240,7 @@ final class Membership
     public CompletableFuture<Void> leave(Member self) {
         on(Swim::leave);
         var said = new CompletableFuture<Void>();
-        var _ =
-                loop.after(
-                        java.time.Duration.ofMillis(FAREWELL_TRAVELS_MILLIS),
-                        () -> said.complete(null));
+        var _ = loop.after(Duration.ofMillis(FAREWELL_TRAVELS_MILLIS), () -> said.complete(null));
         return said.thenRun(loop::close);
     }
 
@@ -180,6 +271,12 @@ final class Membership
         }
         // A member that is cut off hears no packet, and its listeners must find the dead counted.
         publish(started);
+        book.members(
+                started.members().stream()
+                        .map(claim -> new Identity(claim.name(), claim.address()))
+                        .collect(Collectors.toSet()),
+                missing);
+        verify();
         Map<MemberId, Member> before = members;
         Map<MemberId, Member> now = new HashMap<>();
         for (Claim claim : started.members()) {
@@ -230,9 +327,22 @@ final class Membership
                                 + " member-name file");
     }
 
+    /// A known member gets packets only where it advertises. If that address is wrong, it would
+    /// otherwise learn of its death through a seed, refute it, and come and go for ever.
     @Override
     public void send(String address, byte[] packet) {
-        wire.gossip(address, WireUnicast.PREFIX + SUBJECT, packet);
+        Runnable send = () -> wire.gossip(address, WireUnicast.PREFIX + SUBJECT, packet);
+        if (book.isLive(address)) {
+            send.run();
+            return;
+        }
+        identify(
+                address,
+                member -> {
+                    if (!book.isAlias(address, member)) {
+                        send.run();
+                    }
+                });
     }
 
     @Override

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Resolves the configured peers every few seconds, so that a pod with a new address is found
 /// again. A name stands for all its addresses.
@@ -38,6 +41,7 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
     private static final Logger LOG = LoggerFactory.getLogger(Seeds.class);
 
     private final List<String> seeds;
+    private final InetSocketAddress listen;
     private final Duration between;
     private final Duration resolveTimeout;
     private final Set<String> complainedOf = ConcurrentHashMap.newKeySet();
@@ -46,11 +50,19 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("mesh-seeds").daemon(true).factory());
     private volatile Map<String, Node> nodes = Map.of();
-    private volatile Set<String> named = Set.of();
+    private volatile Named named = new Named(Set.of(), Set.of());
     private volatile @Nullable Future<?> lookUps;
 
+    /// The seeds at the last lookup, without this member's advertised address.
+    ///
+    /// @param all the addresses, and the names that do not resolve. A name with IPv4 and IPv6
+    ///   addresses has only the former, because `localhost` is one member
+    /// @param local those that stand for this member unless another one answers there
+    record Named(Set<String> all, Set<String> local) {}
+
     /// Resolves the seeds periodically, and logs each one that stays unresolvable.
-    Seeds(List<String> seeds, Duration between, Duration resolveTimeout) {
+    Seeds(List<String> seeds, InetSocketAddress listen, Duration between, Duration resolveTimeout) {
+        this.listen = listen;
         this.seeds = seeds;
         this.between = between;
         this.resolveTimeout = resolveTimeout;
@@ -61,12 +73,8 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
         return Set.copyOf(nodes.values());
     }
 
-    /// The number of peers at the last lookup. An unresolvable name counts as one. A name with IPv4
-    /// and IPv6 addresses counts only the former, because `localhost` is one member.
-    ///
-    /// @param isLeft tests whether an address is known to be vacated
-    int named(Predicate<String> isLeft) {
-        return (int) named.stream().filter(isLeft.negate()).count();
+    Named named() {
+        return named;
     }
 
     @Override
@@ -111,7 +119,12 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
                     found.remove(id);
                     members.remove(id);
                 });
-        named = Set.copyOf(members);
+        Set<String> local =
+                found.values().stream()
+                        .filter(node -> isLocal(node.address()))
+                        .map(node -> node.id().id())
+                        .collect(Collectors.toUnmodifiableSet());
+        named = new Named(Set.copyOf(members), local);
         Map<String, Node> before = nodes;
         nodes = Map.copyOf(found);
         found.forEach((text, node) -> {
@@ -124,6 +137,24 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
                 post(new NodeDiscoveryEvent(NodeDiscoveryEvent.Type.LEAVE, node));
             }
         });
+    }
+
+    /// A member cannot always answer under its own name, which Debian resolves to 127.0.1.1: it may
+    /// listen on another address, and its certificate is not for that one.
+    private boolean isLocal(Address seed) {
+        if (seed.port() != listen.getPort()) {
+            return false;
+        }
+        InetAddress bound = listen.getAddress();
+        try {
+            InetAddress address = InetAddress.getByName(seed.host());
+            return address.equals(bound)
+                    || (address.isLoopbackAddress() && !bound.isLoopbackAddress())
+                    || (bound.isAnyLocalAddress()
+                            && NetworkInterface.getByInetAddress(address) != null);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// The addresses under which this member may appear among the seeds.

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /// A [PeerChannel] on one lane of the mesh's transport.
 final class WireChannel implements PeerChannel {
-    private final Links links;
+    private final AtomixLinks links;
     private final WireMessaging wire;
     private final String capability;
     private final Lane lane;
@@ -27,7 +27,7 @@ final class WireChannel implements PeerChannel {
     /// The result of the last negotiation, which outlasts a broken connection.
     private final Set<String> capable = ConcurrentHashMap.newKeySet();
 
-    WireChannel(Links links, WireMessaging wire, String capability, Lane lane) {
+    WireChannel(AtomixLinks links, WireMessaging wire, String capability, Lane lane) {
         this.links = links;
         this.wire = wire;
         this.capability = capability;
@@ -51,9 +51,13 @@ final class WireChannel implements PeerChannel {
 
     @Override
     public CompletableFuture<byte[]> request(String peer, byte[] content, Duration timeout) {
+        if (links.leadsElsewhere(peer)) {
+            return CompletableFuture.failedFuture(
+                    new IOException("another member answers at the address of " + peer));
+        }
         for (Links.Peer live : links.peers()) {
             if (live.name().equals(peer)) {
-                return wire.request(live.address(), lane, subject, content, timeout)
+                return wire.request(AtomixLinks.dialledAt(live), lane, subject, content, timeout)
                         .whenComplete((_, failure) -> reconnectAfterTimeout(live, failure));
             }
         }
@@ -63,7 +67,7 @@ final class WireChannel implements PeerChannel {
     /// After a partition, TCP can take minutes to retransmit on the old connection.
     private void reconnectAfterTimeout(Links.Peer peer, @Nullable Throwable failure) {
         if (failure != null && failure.getCause() instanceof TimeoutException) {
-            wire.renew(peer.address(), lane);
+            wire.renew(AtomixLinks.dialledAt(peer), lane);
         }
     }
 

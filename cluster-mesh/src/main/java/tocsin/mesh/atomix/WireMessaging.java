@@ -7,6 +7,7 @@ import io.atomix.utils.net.Address;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.mesh.internal.Handshakes;
 import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
@@ -15,6 +16,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -74,6 +76,11 @@ final class WireMessaging implements ManagedMessagingService {
         }
     }
 
+    /// Empty unless the transport is running.
+    Optional<Handshakes> handshakes() {
+        return Optional.ofNullable(wire).map(open -> open.unwrap(Handshakes.class));
+    }
+
     boolean supports(String peer, String capability) {
         Wire open = wire;
         return open != null && open.supports(peer, capability);
@@ -99,7 +106,7 @@ final class WireMessaging implements ManagedMessagingService {
         }
     }
 
-    private static String text(Address address) {
+    static String text(Address address) {
         return address.host() + ":" + address.port();
     }
 

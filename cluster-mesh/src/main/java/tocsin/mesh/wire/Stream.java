@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.mesh.internal.Handshakes.Identity;
+import tocsin.mesh.internal.UnreachablePeer.Cause;
+
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import javax.net.ssl.SSLHandshakeException;
@@ -87,6 +91,12 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         send(ours);
     }
 
+    /// The member at the other end, once the stream is [#ready].
+    Identity peer() {
+        Message.Greeting greeting = Objects.requireNonNull(theirs);
+        return new Identity(greeting.name(), greeting.address());
+    }
+
     /// Whether the send buffer is full.
     boolean isClogged() {
         Channel open = channel;
@@ -137,6 +147,8 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     private void greeted(ChannelHandlerContext context, Message.Greeting greeting) {
         if (!greeting.label().equals(ours.label())) {
             reader.mismatched("label", context.channel());
+            ready.completeExceptionally(
+                    new RejectedPeerException(Cause.LABEL, "another cluster label"));
             var _ = context.close();
             return;
         }
@@ -146,6 +158,9 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
                     .addKeyValue("name", greeting.name())
                     .log("Rejected a peer whose certificate does not allow its name");
             reader.refused("identity");
+            ready.completeExceptionally(
+                    new RejectedPeerException(
+                            Cause.CERTIFICATE_NAME, "not valid for the member " + greeting.name()));
             var _ = context.close();
             return;
         }
@@ -182,10 +197,15 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         var _ = context.close();
     }
 
+    static Throwable unwrapped(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof DecoderException && cause != null ? cause : failure;
+    }
+
     /// Other TLS errors also occur between members whose settings match, when one of them is too
     /// busy to finish a handshake or closes the connection.
-    private static boolean isTlsMismatch(Throwable failure) {
-        Throwable cause = failure instanceof DecoderException ? failure.getCause() : failure;
+    static boolean isTlsMismatch(Throwable failure) {
+        Throwable cause = unwrapped(failure);
         return cause instanceof NotSslRecordException
                 || (cause instanceof SSLHandshakeException
                         && !(cause instanceof SslHandshakeTimeoutException));

@@ -50,6 +50,7 @@ public final class Wire {
     private final Map<Long, CompletableFuture<byte[]>> awaited = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final Stream.Reader reader = new Incoming();
+    private final PoolHandshakes handshakes;
 
     /// The hosts and reasons that were already logged.
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -92,6 +93,7 @@ public final class Wire {
         this.capabilities = capabilities;
         this.settings = settings;
         this.listener = listener;
+        this.handshakes = new PoolHandshakes(lines, settings.trust());
     }
 
     /// Starts listening.
@@ -148,7 +150,15 @@ public final class Wire {
         channel.pipeline().addLast(greetingTimeout);
         stream.install(channel.pipeline());
         var _ = stream.ready().thenRun(() -> channel.pipeline().remove(greetingTimeout));
+        var _ = stream.ready().thenAccept(handshakes::greeted);
         return stream;
+    }
+
+    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    ///
+    /// @throws ClassCastException if there is none of this type
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(handshakes);
     }
 
     /// Whether this member and the connected peer with this name both announced a capability.

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import tocsin.mesh.Links;
+import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.internal.UnreachablePeer;
+import tocsin.mesh.internal.UnreachablePeer.Cause;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.mesh.wire.Trust;
 import tocsin.ports.FreePort;
@@ -20,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -90,6 +95,59 @@ final class AtomixLinksTest {
 
             assertThat(failedWhenAlone.get(60, TimeUnit.SECONDS)).isEqualTo(1);
         }
+    }
+
+    @Test
+    void addressesAtWhichOneMemberAnswersCountOnce() throws Exception {
+        try (var toA = new DroppingRelay();
+                var toB = new DroppingRelay()) {
+            List<Integer> ports = List.of(toA.target(), toB.target(), toA.port(), toB.port());
+            AtomixLinks a = join("a", ports, 0);
+            join("b", ports, 1);
+
+            await(() -> a.peers().size() == 1 && a.named() == 1);
+            assertThat(causes(a)).isEmpty();
+        }
+    }
+
+    @Test
+    void aPeerThatAdvertisesThisMembersAddressGetsNothingAndStaysFailed() throws Exception {
+        List<Integer> ports = ports(2);
+        AtomixLinks a = join("a", ports, 0);
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        a.receive((from, _) -> received.add(from));
+        var joins = new AtomicInteger();
+        a.watch(() -> {
+            if (!a.peers().isEmpty()) {
+                joins.incrementAndGet();
+                a.send("b", new byte[1]);
+            }
+        });
+        join("b", ports.get(1), ports, 0);
+
+        await(() -> a.peers().isEmpty() && causes(a).equals(List.of(Cause.LEADS_TO_SELF)));
+        Duration reported = unreachable(a).getFirst().duration();
+        // Seeds are dialled every five seconds.
+        await(() -> unreachable(a).getFirst().duration().minus(reported).toSeconds() >= 6);
+
+        assertThat(joins).hasValue(1);
+        assertThat(a.failed()).isEqualTo(1);
+        assertThat(received).isEmpty();
+    }
+
+    @Test
+    void anIpv6PeerHasOneSpelling() {
+        var address = MessageDispatcher.address("fd00:0:0:0:0:0:0:5:9094");
+        assertThat(AtomixLinks.dialledAt(new Links.Peer("b", address.toString())))
+                .isEqualTo(WireMessaging.text(address));
+    }
+
+    private static List<UnreachablePeer> unreachable(AtomixLinks links) {
+        return links.unwrap(Reachability.class).orElseThrow().unreachable();
+    }
+
+    private static List<Cause> causes(AtomixLinks links) {
+        return unreachable(links).stream().map(UnreachablePeer::cause).toList();
     }
 
     private AtomixLinks join(String name, List<Integer> ports, int index, String... capabilities)

@@ -8,9 +8,13 @@ import io.atomix.utils.net.Address;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.mesh.internal.Handshakes.Identity;
+
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 final class SeedsTest {
     private static final Node SELF =
@@ -19,7 +23,7 @@ final class SeedsTest {
     @Test
     void theMemberItselfIsNotCountedAndNotDialled() {
         var seeds = joined("127.0.0.1:9094", "127.0.0.1:9095", "127.0.0.2:9094");
-        assertThat(seeds.named(_ -> false)).isEqualTo(2);
+        assertThat(count(seeds, _ -> false)).isEqualTo(2);
         assertThat(seeds.getNodes())
                 .extracting(node -> node.id().id())
                 .containsExactlyInAnyOrder("127.0.0.1:9095", "127.0.0.2:9094");
@@ -30,7 +34,7 @@ final class SeedsTest {
         Node named =
                 Node.builder().withId("self").withAddress(Address.from("localhost", 9_094)).build();
         var seeds = joined(named, "127.0.0.1:9094", "127.0.0.1:9095");
-        assertThat(seeds.named(_ -> false)).isEqualTo(1);
+        assertThat(count(seeds, _ -> false)).isEqualTo(1);
         assertThat(seeds.getNodes())
                 .extracting(node -> node.id().id())
                 .containsExactly("127.0.0.1:9095");
@@ -39,13 +43,13 @@ final class SeedsTest {
     @Test
     void anUnresolvableNameCountsAsOneMember() {
         var seeds = joined("nobody.invalid:9094", "127.0.0.1:9095");
-        assertThat(seeds.named(_ -> false)).isEqualTo(2);
+        assertThat(count(seeds, _ -> false)).isEqualTo(2);
         assertThat(seeds.getNodes()).hasSize(1);
     }
 
     @Test
     void anAddressNamedTwiceIsOneMemberAndOneOfTheOtherKindCounts() {
-        assertThat(joined("127.0.0.1:9095", "127.0.0.1:9095", "[::1]:9095").named(_ -> false))
+        assertThat(count(joined("127.0.0.1:9095", "127.0.0.1:9095", "[::1]:9095"), _ -> false))
                 .isEqualTo(2);
     }
 
@@ -56,7 +60,7 @@ final class SeedsTest {
         var formerAddresses = new FormerAddresses("127.0.0.1:9098");
         formerAddresses.seen(List.of("127.0.0.1:9095", "127.0.0.1:9096"));
         Set<String> expected = Set.of("127.0.0.1:9096");
-        assertThat(seeds.named(address -> formerAddresses.isLeft(address, () -> expected)))
+        assertThat(count(seeds, address -> formerAddresses.isLeft(address, () -> expected)))
                 .isEqualTo(2);
     }
 
@@ -75,12 +79,36 @@ final class SeedsTest {
         assertThat(left).isFalse();
     }
 
+    @Test
+    void itsOwnNameOnLoopbackIsNoPeerEvenIfNobodyAnswersThere() {
+        for (String host : List.of("0.0.0.0", "10.1.0.5")) {
+            var seeds =
+                    joined(
+                            new InetSocketAddress(host, 9_094),
+                            SELF,
+                            "127.0.1.1:9094",
+                            "127.0.1.1:9095");
+            assertThat(count(seeds, _ -> false)).as(host).isEqualTo(1);
+        }
+    }
+
+    /// The number of peers before any seed has answered.
+    private static int count(Seeds seeds, Predicate<String> isLeft) {
+        return new AddressBook(new Identity("self", "127.0.0.1:9094"), Duration.ZERO)
+                .snapshot(seeds.named(), 0)
+                .peersAt(seeds.named(), isLeft);
+    }
+
     private static Seeds joined(String... addresses) {
         return joined(SELF, addresses);
     }
 
     private static Seeds joined(Node self, String... addresses) {
-        var seeds = new Seeds(List.of(addresses), Duration.ofHours(1), Duration.ofHours(1));
+        return joined(new InetSocketAddress("127.0.0.1", 9_094), self, addresses);
+    }
+
+    private static Seeds joined(InetSocketAddress listen, Node self, String... addresses) {
+        var seeds = new Seeds(List.of(addresses), listen, Duration.ofHours(1), Duration.ofHours(1));
         seeds.join(NoBootstrap.service(), self).join();
         seeds.leave(self).join();
         return seeds;

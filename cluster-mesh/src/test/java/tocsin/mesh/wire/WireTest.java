@@ -14,6 +14,8 @@ import io.netty.handler.ssl.SslHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import tocsin.mesh.internal.Handshakes;
+import tocsin.mesh.internal.UnreachablePeer.Cause;
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
 import tocsin.ports.FreePort;
@@ -409,6 +411,34 @@ final class WireTest {
                                 b,
                                 "echo"))
                 .hasStackTraceContaining("my_other");
+    }
+
+    @Test
+    void aHandshakeTellsWhoAnswersOrWhyNobodyDoes() throws Exception {
+        Material own = material("member");
+        Material foreign = material("foreign");
+        Trust trust = new Certificates(() -> own);
+        String b = member("b", "x", trust);
+        assertThat(identify("x", trust, b)).isEqualTo(new Handshakes.Identity("b", b));
+        for (String name : List.of("127.0.0.1", "other.example", "my_other")) {
+            assertThat(cause("x", new Certificates(() -> expecting(name, own)), b))
+                    .as(name)
+                    .isEqualTo(Cause.CERTIFICATE_NAME);
+        }
+        assertThat(cause("x", new Certificates(() -> foreign), b)).isEqualTo(Cause.TLS);
+        assertThat(cause("x", new SharedSecret("correct horse battery staple"), b))
+                .isEqualTo(Cause.TLS);
+        assertThat(cause("y", trust, b)).isEqualTo(Cause.LABEL);
+        assertThat(cause("x", trust, "127.0.0.1:" + FreePort.find()))
+                .isEqualTo(Cause.NO_CONNECTION);
+    }
+
+    private Handshakes.Result identify(String label, Trust trust, String address) throws Exception {
+        return wire("a", label, trust).unwrap(Handshakes.class).identify(address).get();
+    }
+
+    private Cause cause(String label, Trust trust, String address) throws Exception {
+        return ((Handshakes.Failure) identify(label, trust, address)).cause();
     }
 
     private static Material expecting(String serverName, Material of) {

@@ -1,0 +1,23 @@
+package tocsin.mesh.internal;
+
+import java.util.List;
+
+/// The peers that run but cannot be reached. `Links.unwrap` provides it. Thread-safe.
+@FunctionalInterface
+public interface Reachability {
+    /// For links that do not know why a peer is missing.
+    Reachability UNKNOWN = List::of;
+
+    /// The peers, sorted by address. One that is down or behind a partition is not among them.
+    List<UnreachablePeer> unreachable();
+
+    /// How many of the live peers are unreachable. Indirect probes can keep such a peer live, and
+    /// `Links.failed` then leaves it out.
+    default int among(List<String> live) {
+        return (int)
+                unreachable().stream()
+                        .flatMap(peer -> peer.name().stream())
+                        .filter(live::contains)
+                        .count();
+    }
+}
