@@ -846,6 +846,18 @@ components:
             type: object
             required: [name, address, clockSkewSeconds]
             properties: {name: {type: string}, address: {type: string}, clockSkewSeconds: {type: number}}
+        unreachable:
+          description: Peers that run, but with which this member cannot exchange state
+          type: array
+          items:
+            type: object
+            required: [address, reason, message, durationSeconds]
+            properties:
+              name: {type: string, description: Absent if the peer was rejected before it gave its name}
+              address: {type: string}
+              reason: {type: string, enum: [leads_to_self, leads_to_other_member, no_connection, no_reply, certificate_name, tls, label]}
+              message: {type: string}
+              durationSeconds: {type: number}
         configurations:
           type: array
           items:

@@ -9,6 +9,7 @@ import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
+import tocsin.mesh.internal.Reachability;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.Connection;
@@ -23,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -163,6 +165,13 @@ public final class ProcessEnvironment implements Environment {
         clusterMetrics.members(joined.links(), joined.address().isPresent());
         connection = joined;
         return joined;
+    }
+
+    /// The running peers that cannot be reached. Call it after [#join].
+    public Reachability reachability() {
+        return Optional.ofNullable(connection)
+                .flatMap(joined -> joined.links().unwrap(Reachability.class))
+                .orElse(Reachability.UNKNOWN);
     }
 
     @Override

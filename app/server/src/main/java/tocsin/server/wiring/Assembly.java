@@ -183,6 +183,7 @@ public final class Assembly {
                         registry,
                         budget,
                         member,
+                        environment.reachability(),
                         reader,
                         new ClusterFiles(
                                 loadedFiles,

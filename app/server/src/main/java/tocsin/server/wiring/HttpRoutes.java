@@ -8,6 +8,8 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
@@ -145,6 +147,7 @@ record HttpRoutes(
         PrometheusRegistry registry,
         MemoryBudget budget,
         Member member,
+        Reachability reachability,
         ConfigReader reader,
         ClusterFiles files,
         StoredHistory stored,
@@ -207,6 +210,7 @@ record HttpRoutes(
         pages.add(
                 new ClusterResource(
                         member.mesh()::inDetail,
+                        reachability,
                         () -> cluster().get().status(),
                         member.rules()::members,
                         Version.TOCSIN));
@@ -437,6 +441,7 @@ record HttpRoutes(
                 member.pipeline().shadow(),
                 cluster(),
                 () -> PeerProgress.of(member.mesh().inDetail()),
+                () -> reachability.unreachable().stream().map(UnreachablePeer::message).toList(),
                 ruleStatus(),
                 member.sources()::report,
                 new ReplayPage.Replaying(replays, making),

@@ -84,6 +84,7 @@ public final class UserInterface {
             Optional<ShadowMode> shadow,
             Supplier<ClusterStatus> cluster,
             Supplier<List<PeerProgress>> peers,
+            Supplier<List<String>> unreachablePeers,
             RuleStatusService rules,
             Supplier<SourceReport> sources,
             ReplayPage.Replaying replaying,
@@ -179,7 +180,9 @@ public final class UserInterface {
                 new ReceiverPage(ports.outbox(), render),
                 new StatusPages(
                         ports.alerting(),
-                        () -> cluster.get().with(ports.peers().get()),
+                        () ->
+                                cluster.get()
+                                        .with(ports.peers().get(), ports.unreachablePeers().get()),
                         ports.outbox(),
                         ports.received(),
                         ports.build(),

@@ -173,6 +173,7 @@ class PagesTest {
     @Test
     void theClusterPageShowsLagAndSkew() throws Exception {
         assertThat(get("/cluster").body())
+                .contains("Unreachable: c has another --cluster.label.")
                 .contains(
                         "\"Replication lag\">2.5s, 3 changes waiting<", "\"Clock skew\">+0.040s<");
     }

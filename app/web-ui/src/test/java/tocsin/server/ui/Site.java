@@ -104,6 +104,7 @@ public final class Site implements AutoCloseable {
                                                         Duration.ofMillis(2500),
                                                         3,
                                                         List.of())),
+                                () -> List.of("c has another --cluster.label"),
                                 rules,
                                 () -> SourceReport.NONE,
                                 new ReplayPage.Replaying(replays, new FakeMaking()),

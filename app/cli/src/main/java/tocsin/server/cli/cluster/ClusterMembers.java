@@ -37,6 +37,9 @@ public final class ClusterMembers implements Callable<Integer> {
         }
         var out = globals.streams().out();
         table.print(out);
+        for (JsonNode peer : Output.list(cluster.path("unreachable"))) {
+            out.print("\nUnreachable: " + peer.path("message").asText() + "\n");
+        }
         maps.stream()
                 .filter(map -> !map.path("durable").asBoolean(true))
                 .forEach(map ->

@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 
 import tocsin.mesh.MeshView;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.cli.CliRun;
 import tocsin.server.http.HttpServer;
@@ -15,6 +16,7 @@ import tocsin.server.http.HttpSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 class ClusterMembersTest {
     private static final MeshView MESH =
@@ -43,7 +45,16 @@ class ClusterMembersTest {
         var settings =
                 new HttpSettings(
                         List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
-        var cluster = new ClusterResource(() -> MESH, () -> "ready", List::of, "1");
+        var unreachable =
+                new UnreachablePeer(
+                        Optional.empty(),
+                        "10.0.0.4:9094",
+                        UnreachablePeer.Cause.LABEL,
+                        "",
+                        Duration.ofMinutes(1));
+        var cluster =
+                new ClusterResource(
+                        () -> MESH, () -> List.of(unreachable), () -> "ready", List::of, "1");
         try (HttpServer server =
                 HttpServer.start(settings, List.of(cluster), new PrometheusRegistry())) {
             String url = "http://127.0.0.1:" + server.addresses().getFirst().getPort();
@@ -56,6 +67,8 @@ class ClusterMembersTest {
                                     a     (asked)                                              \s
                                     b     10.0.0.2:9094  +0.012s     0.0s    0        -        \s
                                     c     10.0.0.3:9094  -3600.000s  2.5s    3        silences \s
+
+                                    Unreachable: The peer at 10.0.0.4:9094 has another --cluster.label
 
                                     silences cannot be written to disk: no space left
                                     """,

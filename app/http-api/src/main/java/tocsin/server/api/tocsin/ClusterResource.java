@@ -9,6 +9,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.mesh.MeshView;
+import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.http.Scoped;
@@ -29,6 +31,7 @@ public final class ClusterResource {
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Supplier<MeshView> mesh;
+    private final Reachability reachability;
     private final Supplier<String> status;
     private final Supplier<List<RuleMemberView>> configurations;
     private final String version;
@@ -38,11 +41,13 @@ public final class ClusterResource {
     /// @param status `ready`, `settling` or `disabled`
     public ClusterResource(
             Supplier<MeshView> mesh,
+            Reachability reachability,
             Supplier<String> status,
             Supplier<List<RuleMemberView>> configurations,
             String version) {
         this.configurations = configurations;
         this.mesh = mesh;
+        this.reachability = reachability;
         this.status = status;
         this.version = version;
     }
@@ -73,6 +78,11 @@ public final class ClusterResource {
             json.writeEndObject();
         }
         json.writeEndArray();
+        json.writeArrayFieldStart("unreachable");
+        for (UnreachablePeer peer : reachability.unreachable()) {
+            write(json, peer);
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("configurations");
         for (RuleMemberView member : configurations.get()) {
             write(json, member);
@@ -83,6 +93,18 @@ public final class ClusterResource {
             write(json, map);
         }
         json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, UnreachablePeer peer) throws IOException {
+        json.writeStartObject();
+        if (peer.name().isPresent()) {
+            json.writeStringField("name", peer.name().get());
+        }
+        json.writeStringField("address", peer.address());
+        json.writeStringField("reason", peer.cause().code());
+        json.writeStringField("message", peer.message());
+        json.writeNumberField("durationSeconds", seconds(peer.duration()));
         json.writeEndObject();
     }
 

@@ -23,7 +23,8 @@ public record ClusterOverview(
         List<Member> members,
         int count,
         boolean rulesDiffer,
-        boolean routingDiffers) {
+        boolean routingDiffers,
+        List<String> unreachable) {
     private static final int HASH_DIGITS = 8;
     private static final int MAX_LISTED_GROUPS = 5;
 
@@ -69,12 +70,15 @@ public record ClusterOverview(
                 members,
                 members.size(),
                 advertised.stream().map(RuleMemberView::rulesHash).distinct().count() > 1,
-                advertised.stream().map(RuleMemberView::routingHash).distinct().count() > 1);
+                advertised.stream().map(RuleMemberView::routingHash).distinct().count() > 1,
+                List.of());
     }
 
     /// Adds the progress of the peers. The banner does without it, because reading it waits for
     /// every loop that owns a map.
-    public ClusterOverview with(List<PeerProgress> peers) {
+    ///
+    /// @param problems a message for each running peer that cannot be reached
+    public ClusterOverview with(List<PeerProgress> peers, List<String> problems) {
         Map<String, Progress> byName =
                 peers.stream()
                         .collect(Collectors.toMap(PeerProgress::name, ClusterOverview::progress));
@@ -89,7 +93,7 @@ public record ClusterOverview(
                                         Optional.ofNullable(byName.get(each.name()))))
                         .toList();
         return new ClusterOverview(
-                name, status, enabled, followed, count, rulesDiffer, routingDiffers);
+                name, status, enabled, followed, count, rulesDiffer, routingDiffers, problems);
     }
 
     private static Progress progress(PeerProgress peer) {

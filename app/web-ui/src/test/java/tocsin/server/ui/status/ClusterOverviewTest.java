@@ -48,7 +48,8 @@ class ClusterOverviewTest {
                                                 Duration.ofMillis(-1250),
                                                 Duration.ofMillis(2500),
                                                 3,
-                                                List.of("alerts"))));
+                                                List.of("alerts"))),
+                                List.of());
         assertThat(page.rulesDiffer()).isTrue();
         assertThat(page.routingDiffers()).isFalse();
         assertThat(page.members().get(1).configuration())
