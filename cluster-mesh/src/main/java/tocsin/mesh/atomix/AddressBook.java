@@ -54,12 +54,22 @@ final class AddressBook {
         private final long firstNanos;
         private long lastNanos;
         private int greetings = 1;
+        private int greetingsAtReport;
         private Optional<Failure> reported = Optional.empty();
 
         private Unverified(Identity peer, long nowNanos) {
             this.peer = peer;
             this.firstNanos = nowNanos;
             this.lastNanos = nowNanos;
+        }
+
+        /// Another cause must last before it is reported, because membership cancels some dials.
+        private void report(Failure failure) {
+            if (reported.orElse(failure).cause() == failure.cause()
+                    || greetings - greetingsAtReport >= GREETINGS_TO_REPORT) {
+                reported = Optional.of(failure);
+                greetingsAtReport = greetings;
+            }
         }
     }
 
@@ -83,14 +93,27 @@ final class AddressBook {
             int silent = 0;
             for (String seed : seeds.all()) {
                 Identity member = answers.get(seed);
-                if (member == null) {
-                    silent += seeds.local().contains(seed) || isLeft.test(seed) ? 0 : 1;
-                } else if (expected.contains(member) || !isLeft.test(member.address())) {
+                if (hasLeft(seed, isLeft)) {
+                    continue;
+                }
+                if (member != null) {
                     peers.add(member);
+                } else if (!seeds.local().contains(seed)) {
+                    silent++;
                 }
             }
             peers.remove(self);
             return peers.size() + silent;
+        }
+
+        private boolean hasLeft(String seed, Predicate<String> isLeft) {
+            if (unreachable.stream().anyMatch(peer -> peer.address().equals(seed))) {
+                return false;
+            }
+            Identity member = answers.get(seed);
+            return member == null
+                    ? isLeft.test(seed)
+                    : !expected.contains(member) && isLeft.test(member.address());
         }
 
         /// Whether a message for a peer would reach, and be acknowledged by, another member.
@@ -172,7 +195,7 @@ final class AddressBook {
         }
         for (Unverified each : unverified.values()) {
             if (each.peer.address().equals(address) && each.greetings >= GREETINGS_TO_REPORT) {
-                each.reported = Optional.of(diagnose(each.peer, result));
+                each.report(diagnose(each.peer, result));
             }
         }
     }

@@ -153,7 +153,7 @@ final class Membership
                     started.seeds(addresses(discovery));
                     wire.handshakes().ifPresent(each -> each.whenGreeted(this::greeted));
                     started.start();
-                    verifyPeriodically();
+                    verifyPeriodically(started);
                 },
                 loop);
     }
@@ -173,13 +173,18 @@ final class Membership
         });
     }
 
-    private void verifyPeriodically() {
-        var _ = loop.after(VERIFY_INTERVAL, this::verifyPeriodically);
+    private void verifyPeriodically(Swim state) {
+        var _ = loop.after(VERIFY_INTERVAL, () -> verifyPeriodically(state));
         book.expire(seeds.named(), loop.monotonicNanos());
-        verify();
+        verify(state);
     }
 
-    private void verify() {
+    private void verify(Swim state) {
+        book.members(
+                state.members().stream()
+                        .map(claim -> new Identity(claim.name(), claim.address()))
+                        .collect(Collectors.toSet()),
+                state.missing());
         publishBook();
         book.toVerify().forEach(address -> identify(address, _ -> {}));
     }
@@ -271,12 +276,7 @@ final class Membership
         }
         // A member that is cut off hears no packet, and its listeners must find the dead counted.
         publish(started);
-        book.members(
-                started.members().stream()
-                        .map(claim -> new Identity(claim.name(), claim.address()))
-                        .collect(Collectors.toSet()),
-                missing);
-        verify();
+        verify(started);
         Map<MemberId, Member> before = members;
         Map<MemberId, Member> now = new HashMap<>();
         for (Claim claim : started.members()) {

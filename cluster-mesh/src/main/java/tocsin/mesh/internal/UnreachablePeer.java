@@ -42,23 +42,25 @@ public record UnreachablePeer(
         String aside = detail.isEmpty() ? "" : " (" + detail + ")";
         return switch (cause) {
             case LEADS_TO_SELF ->
-                    "%s advertises %s, which leads back to this member. Set its --cluster.advertise-address"
-                            .formatted(peer, address);
+                    "%s advertises %s, which leads back to this member. ".formatted(peer, address)
+                            + "Set its --cluster.advertise-address";
             case LEADS_TO_OTHER_MEMBER ->
-                    "%s advertises %s, where %s answers. Set its --cluster.advertise-address"
-                            .formatted(peer, address, detail);
+                    "%s advertises %s, where %s answers. ".formatted(peer, address, detail)
+                            + "Set its --cluster.advertise-address";
             case NO_CONNECTION ->
-                    "%s is running, but does not answer at %s%s. Check its --cluster.advertise-address and the firewall"
-                            .formatted(peer, address, aside);
+                    "%s is running, but does not answer at %s%s. ".formatted(peer, address, aside)
+                            + "Check its --cluster.advertise-address and the firewall";
             case NO_REPLY ->
-                    "%s accepts connections at %s, but its replies do not arrive. Check its log, and this member's --cluster.advertise-address"
-                            .formatted(peer, address);
+                    "%s accepts connections at %s, but its replies do not arrive. "
+                                    .formatted(peer, address)
+                            + "Check its log, and this member's --cluster.advertise-address";
             case CERTIFICATE_NAME ->
-                    "%s at %s has a certificate without the right name%s. Add the name, or check server_name in --cluster.tls-config"
-                            .formatted(peer, address, aside);
+                    "%s at %s has a certificate without the right name%s. "
+                                    .formatted(peer, address, aside)
+                            + "Add the name, or check server_name in --cluster.tls-config";
             case TLS ->
-                    "%s at %s fails the TLS handshake%s. Check that both members have the same secret or CA"
-                            .formatted(peer, address, aside);
+                    "%s at %s fails the TLS handshake%s. ".formatted(peer, address, aside)
+                            + "Check that both members have the same secret or CA";
             case LABEL -> "%s at %s has another --cluster.label".formatted(peer, address);
         };
     }

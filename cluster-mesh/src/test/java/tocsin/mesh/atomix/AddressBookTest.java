@@ -103,11 +103,24 @@ final class AddressBookTest {
     }
 
     @Test
-    void aPeerThatLeftCountsUnderNoName() {
+    void aPeerThatLeftCountsUnderNoNameUntilItReturnsWithAWrongCertificate() {
         book.members(Set.of(B), List.of());
         book.dialled("alias:1", B, now);
         book.members(Set.of(), List.of());
         assertThat(snapshot().peersAt(SEEDS, "b:1"::equals)).isZero();
+
+        book.dialled("b:1", WRONG_NAME, now);
+        assertThat(snapshot().peersAt(SEEDS, "b:1"::equals)).isEqualTo(1);
+    }
+
+    @Test
+    void theCauseChangesOnlyIfTheNewOneLasts() {
+        greet(B, SELF, 3);
+        greet(B, REFUSED, 1);
+        assertThat(causes()).containsExactly(Cause.LEADS_TO_SELF);
+
+        greet(B, REFUSED, 2);
+        assertThat(causes()).containsExactly(Cause.NO_CONNECTION);
     }
 
     @Test

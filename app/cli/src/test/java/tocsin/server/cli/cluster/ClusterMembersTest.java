@@ -47,7 +47,7 @@ class ClusterMembersTest {
                         List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
         var unreachable =
                 new UnreachablePeer(
-                        Optional.empty(),
+                        Optional.of("d"),
                         "10.0.0.4:9094",
                         UnreachablePeer.Cause.LABEL,
                         "",
@@ -68,7 +68,7 @@ class ClusterMembersTest {
                                     b     10.0.0.2:9094  +0.012s     0.0s    0        -        \s
                                     c     10.0.0.3:9094  -3600.000s  2.5s    3        silences \s
 
-                                    Unreachable: The peer at 10.0.0.4:9094 has another --cluster.label
+                                    Unreachable: d at 10.0.0.4:9094 has another --cluster.label
 
                                     silences cannot be written to disk: no space left
                                     """,
