@@ -8,6 +8,7 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
@@ -206,6 +207,7 @@ record HttpRoutes(
         pages.add(
                 new ClusterResource(
                         member.mesh()::inDetail,
+                        member.mesh().reachability(),
                         () -> cluster().get().status(),
                         member.rules()::members,
                         Version.TOCSIN));
@@ -435,6 +437,10 @@ record HttpRoutes(
                 member.pipeline().shadow(),
                 cluster(),
                 () -> PeerProgress.of(member.mesh().inDetail()),
+                () ->
+                        member.mesh().reachability().unreachable().stream()
+                                .map(UnreachablePeer::message)
+                                .toList(),
                 ruleStatus(),
                 member.sources()::report,
                 new ReplayPage.Replaying(replays, making),

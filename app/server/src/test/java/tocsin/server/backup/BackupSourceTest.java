@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -41,7 +42,8 @@ final class BackupSourceTest {
             Files.write(block.resolve("chunks/000001"), new byte[12], StandardOpenOption.WRITE);
 
             try (var out = Files.newOutputStream(archive)) {
-                new BackupSource(data, 1, Map::of, store).writeTo(out, /* withSamples= */ true);
+                new BackupSource(data, 1, Map::of, store, InstantSource.system())
+                        .writeTo(out, /* withSamples= */ true);
             }
 
             try (var zip = new ZipFile(archive.toFile())) {

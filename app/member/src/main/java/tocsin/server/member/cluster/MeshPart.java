@@ -14,6 +14,7 @@ import tocsin.mesh.MeshClusterView;
 import tocsin.mesh.MeshTiming;
 import tocsin.mesh.MeshView;
 import tocsin.mesh.Settling;
+import tocsin.mesh.internal.Reachability;
 import tocsin.mesh.wire.Lane;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.member.environment.Connection;
@@ -253,8 +254,18 @@ public final class MeshPart {
         return mesh.view();
     }
 
-    /// Members that failed, or that were configured and never joined.
+    /// The peers that run, but cannot be reached.
+    public Reachability reachability() {
+        return links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN);
+    }
+
+    /// The peers with which this member exchanges no state, also if others keep them live.
     public int unreachablePeers() {
+        return absentPeers() + reachability().among(peerNames());
+    }
+
+    /// Members that failed, or that were configured and never joined.
+    private int absentPeers() {
         return Math.max(links.failed(), links.named() - links.peers().size());
     }
 
@@ -275,7 +286,7 @@ public final class MeshPart {
 
     /// The members that notify or are in shadow mode, for use on `loop`.
     public MemberModes modes(EventLoop loop) {
-        IntSupplier unreachable = this::unreachablePeers;
+        IntSupplier unreachable = this::absentPeers;
         if (address().isPresent() && settings.cluster().peers().isEmpty()) {
             var known =
                     new KnownPeers(
@@ -283,7 +294,7 @@ public final class MeshPart {
             Runnable observe = () -> known.observe(links.peers().size());
             links.watch(observe);
             observe.run();
-            unreachable = () -> Math.max(unreachablePeers(), known.most() - links.peers().size());
+            unreachable = () -> Math.max(absentPeers(), known.most() - links.peers().size());
         }
         return new MemberModes(cluster(loop), links::supports, unreachable, settings.shadowMode());
     }
