@@ -74,7 +74,8 @@ public final class Duty implements Peers {
     public List<String> telling() {
         var ready = new ArrayList<String>();
         for (String member : live()) {
-            if (statuses.get(member).map(this::isReadyWithSameRoutes).orElse(true)) {
+            if (!isStarting(member)
+                    && statuses.get(member).map(this::isReadyWithSameRoutes).orElse(true)) {
                 ready.add(member);
             }
         }
@@ -133,6 +134,11 @@ public final class Duty implements Peers {
     @Override
     public boolean hasWrongClock() {
         return peers.hasWrongClock();
+    }
+
+    @Override
+    public boolean isStarting(String peer) {
+        return peers.isStarting(peer);
     }
 
     @Override

@@ -79,6 +79,11 @@ public interface Peers extends ClusterView {
             }
 
             @Override
+            public boolean isStarting(String peer) {
+                return cluster.isStarting(peer);
+            }
+
+            @Override
             public boolean hasStalled() {
                 return cluster.hasStalled();
             }

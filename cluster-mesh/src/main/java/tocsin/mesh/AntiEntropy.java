@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Finds and repairs the differences between two copies of a map. It compares roots, descends the
 /// digest tree where sums differ, compares entry hashes, and sends the differing entries as deltas.
@@ -157,8 +158,7 @@ final class AntiEntropy<K, V> {
         var nodes = new ArrayList<Frame.Sums>();
         var listings = new ArrayList<Frame.Listing>();
         for (DigestTree.Node node : differing) {
-            boolean listed =
-                    node.level() == DigestTree.LEAVES || digest.count(node) <= LISTED_AT_ONCE;
+            boolean listed = isListed(digest, node);
             if (listed && listings.size() < MAX_LISTINGS) {
                 listings.add(listing(digest, node));
             } else if (!listed && nodes.size() < MAX_NODES) {
@@ -172,6 +172,10 @@ final class AntiEntropy<K, V> {
             replica.send(
                     peer, new Frame.Items(replica.map(), horizon, false, hasAuthority(), listings));
         }
+    }
+
+    private static boolean isListed(DigestTree<?> digest, DigestTree.Node node) {
+        return node.level() == DigestTree.LEAVES || digest.count(node) <= LISTED_AT_ONCE;
     }
 
     private Frame.Listing listing(DigestTree<StoredEntry<K, V>> digest, DigestTree.Node node) {
@@ -189,8 +193,12 @@ final class AntiEntropy<K, V> {
             return;
         }
         DigestTree<StoredEntry<K, V>> digest = store.digestAt(theirs.horizon());
+        expand(from, theirs.horizon(), digest, differing(digest, theirs.nodes()));
+    }
+
+    private static List<DigestTree.Node> differing(DigestTree<?> digest, List<Frame.Sums> theirs) {
         var differing = new ArrayList<DigestTree.Node>();
-        for (Frame.Sums sums : theirs.nodes()) {
+        for (Frame.Sums sums : theirs) {
             long[] ours = digest.children(sums.node());
             for (int i = 0; i < ours.length; i++) {
                 if (ours[i] != sums.children()[i]) {
@@ -198,7 +206,7 @@ final class AntiEntropy<K, V> {
                 }
             }
         }
-        expand(from, theirs.horizon(), digest, differing);
+        return differing;
     }
 
     void received(String from, Frame.Items theirs) {
@@ -211,25 +219,31 @@ final class AntiEntropy<K, V> {
         for (Frame.Listing listing : theirs.listings()) {
             findings.compare(listing, digest);
         }
-        boolean weKnowLess = theirs.authority() && !hasAuthority();
+        List<Long> wanted = reconcile(from, theirs.authority(), findings);
         boolean theyKnowLess = !theirs.authority() && hasAuthority();
-        if (weKnowLess) {
-            dropDeleted(from, findings);
-        }
-        Set<Long> wanted = new HashSet<>(findings.differing);
-        if (!theyKnowLess) {
-            wanted.addAll(findings.lackingHere);
-        } else if (!theirs.answer() && !findings.lackingHere.isEmpty()) {
+        if (theyKnowLess && !theirs.answer() && !findings.lackingHere.isEmpty()) {
             var answers = theirs.listings().stream().map(each -> listing(digest, each.node()));
             replica.send(
                     from,
                     new Frame.Items(replica.map(), theirs.horizon(), true, true, answers.toList()));
         }
         if (!wanted.isEmpty()) {
-            long[] places = wanted.stream().mapToLong(Long::longValue).sorted().toArray();
+            long[] places = wanted.stream().mapToLong(Long::longValue).toArray();
             replica.send(from, new Frame.Want(replica.map(), places));
         }
         replica.enqueue(from, findings.toSend.stream().map(StoredEntry::key).toList());
+    }
+
+    /// Drops what an authoritative peer has deleted, and returns the key hashes to ask it for.
+    private List<Long> reconcile(String from, boolean theirAuthority, Findings<K, V> findings) {
+        if (theirAuthority && !hasAuthority()) {
+            dropDeleted(from, findings);
+        }
+        var wanted = new TreeSet<>(findings.differing);
+        if (theirAuthority || !hasAuthority()) {
+            wanted.addAll(findings.lackingHere);
+        }
+        return List.copyOf(wanted);
     }
 
     private void dropDeleted(String from, Findings<K, V> findings) {
@@ -260,6 +274,52 @@ final class AntiEntropy<K, V> {
             digest.at(place).forEach(stored -> keys.add(stored.key()));
         }
         replica.enqueue(from, keys);
+    }
+
+    /// A peer that is not live here gets no reply, because it would get no later writes either.
+    void received(String from, Frame.Pull pull) {
+        if (replica.queue(from) == null) {
+            return;
+        }
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(store.horizon());
+        var sums = new ArrayList<Frame.Sums>();
+        var listings = new ArrayList<Frame.Listing>();
+        for (DigestTree.Node node : pull.nodes().stream().limit(RepairRounds.BATCH).toList()) {
+            if (isListed(digest, node)) {
+                listings.add(listing(digest, node));
+            } else {
+                sums.add(new Frame.Sums(node, digest.children(node)));
+            }
+        }
+        var entries = new ArrayList<byte[]>();
+        int served = 0;
+        for (int size = 0;
+                served < pull.places().length && size < PeerDeltaQueue.LARGEST_DELTA;
+                served++) {
+            for (StoredEntry<K, V> stored : digest.at(pull.places()[served])) {
+                entries.add(store.encoded(stored.key()));
+                size += entries.getLast().length;
+            }
+        }
+        replica.send(
+                from,
+                new Frame.Pulled(
+                        replica.map(),
+                        pull.number(),
+                        hasAuthority(),
+                        sums,
+                        listings,
+                        served,
+                        entries));
+    }
+
+    /// Returns what to pull next.
+    RepairRounds.Differences received(String from, Frame.Pulled theirs) {
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(store.horizon());
+        var findings = new Findings<K, V>();
+        theirs.listings().forEach(listing -> findings.compare(listing, digest));
+        return new RepairRounds.Differences(
+                differing(digest, theirs.sums()), reconcile(from, theirs.authority(), findings));
     }
 
     /// The differences found in a peer's listing.

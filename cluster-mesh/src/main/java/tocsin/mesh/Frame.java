@@ -5,6 +5,7 @@ import tocsin.replica.FieldWriter;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// A replication message about one map.
 sealed interface Frame {
@@ -68,6 +69,29 @@ sealed interface Frame {
     /// Asks for entries by the hashes of their keys.
     record Want(String map, long[] places) implements Frame {}
 
+    /// One step of [RepairRounds]. Sent only to peers with [Mesh#REPAIR_ROUNDS].
+    ///
+    /// @param nodes the nodes to describe
+    /// @param places the key hashes of the entries to return
+    record Pull(String map, long number, List<DigestTree.Node> nodes, long[] places)
+            implements Frame {}
+
+    /// The reply to a [Pull], with sums or a listing for each of its nodes.
+    ///
+    /// @param served for how many of its places, from the first on, it has the entries
+    record Pulled(
+            String map,
+            long number,
+            boolean authority,
+            List<Sums> sums,
+            List<Listing> listings,
+            int served,
+            List<byte[]> entries)
+            implements Frame {}
+
+    /// The reply to a [Pull] from a member that has yet to open the map.
+    record NotOpen(String map, long number) implements Frame {}
+
     static byte[] encode(Frame frame) {
         return switch (frame) {
             case Delta(var map, var number, var entries) -> {
@@ -88,13 +112,8 @@ sealed interface Frame {
                             .flag(root.answer())
                             .flag(root.authority())
                             .bytes();
-            case Nodes(var map, var horizon, var nodes) -> {
-                FieldWriter out = new FieldWriter(4).text(map).signed(horizon).number(nodes.size());
-                for (Sums sums : nodes) {
-                    fixed(node(out, sums.node()), sums.children());
-                }
-                yield out.bytes();
-            }
+            case Nodes(var map, var horizon, var nodes) ->
+                    sums(new FieldWriter(4).text(map).signed(horizon), nodes).bytes();
             case ConflictReply(var ack, var winners) -> {
                 FieldWriter out =
                         new FieldWriter(7)
@@ -106,6 +125,24 @@ sealed interface Frame {
                 yield out.bytes();
             }
             case Items items -> encode(items);
+            case Pull(var map, var number, var nodes, var places) -> {
+                FieldWriter out = new FieldWriter(8).text(map).number(number).number(nodes.size());
+                nodes.forEach(node -> node(out, node));
+                yield fixed(out.number(places.length), places).bytes();
+            }
+            case Pulled reply -> {
+                FieldWriter out =
+                        new FieldWriter(9)
+                                .text(reply.map())
+                                .number(reply.number())
+                                .flag(reply.authority());
+                listings(sums(out, reply.sums()), reply.listings());
+                out.number(reply.served()).number(reply.entries().size());
+                reply.entries().forEach(out::block);
+                yield out.bytes();
+            }
+            case NotOpen(var map, var number) ->
+                    new FieldWriter(10).text(map).number(number).bytes();
             case Want(var map, var places) ->
                     fixed(new FieldWriter(6).text(map).number(places.length), places).bytes();
         };
@@ -117,13 +154,23 @@ sealed interface Frame {
                         .text(items.map())
                         .signed(items.horizon())
                         .flag(items.answer())
-                        .flag(items.authority())
-                        .number(items.listings().size());
-        for (Listing listing : items.listings()) {
+                        .flag(items.authority());
+        return listings(out, items.listings()).bytes();
+    }
+
+    private static FieldWriter sums(FieldWriter out, List<Sums> nodes) {
+        out.number(nodes.size());
+        nodes.forEach(sums -> fixed(node(out, sums.node()), sums.children()));
+        return out;
+    }
+
+    private static FieldWriter listings(FieldWriter out, List<Listing> listings) {
+        out.number(listings.size());
+        for (Listing listing : listings) {
             node(out, listing.node()).number(listing.places().length);
             fixed(fixed(out, listing.places()), listing.hashes());
         }
-        return out.bytes();
+        return out;
     }
 
     private static FieldWriter node(FieldWriter out, DigestTree.Node node) {
@@ -141,7 +188,7 @@ sealed interface Frame {
     ///
     /// @throws IllegalArgumentException if it is malformed
     static Frame decode(byte[] bytes) {
-        var in = new FieldReader(bytes, 7);
+        var in = new FieldReader(bytes, 10);
         String map = in.text();
         Frame frame =
                 switch (in.version()) {
@@ -160,6 +207,24 @@ sealed interface Frame {
                     case 5 -> new Items(map, in.signed(), in.flag(), in.flag(), listings(in));
                     case 6 -> new Want(map, fixed(in, in.count(Long.BYTES)));
                     case 7 -> new ConflictReply(new Ack(map, in.number(), in.flag()), entries(in));
+                    case 8 ->
+                            new Pull(
+                                    map,
+                                    in.number(),
+                                    IntStream.range(0, in.count(2))
+                                            .mapToObj(_ -> node(in))
+                                            .toList(),
+                                    fixed(in, in.count(Long.BYTES)));
+                    case 9 ->
+                            new Pulled(
+                                    map,
+                                    in.number(),
+                                    in.flag(),
+                                    nodes(in),
+                                    listings(in),
+                                    (int) in.number(),
+                                    entries(in));
+                    case 10 -> new NotOpen(map, in.number());
                     default ->
                             throw new IllegalArgumentException(
                                     "unknown frame type: " + in.version());

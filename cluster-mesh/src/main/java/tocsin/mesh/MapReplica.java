@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -59,10 +60,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private final ReplicaStore<K, V> store;
     private final PeerDeltaQueues<K> queues;
     private final AntiEntropy<K, V> antiEntropy;
+    private final RepairRounds rounds;
     private final ArrayDeque<Confirmation> waiting = new ArrayDeque<>();
     private BiPredicate<K, V> admission = (_, _) -> true;
     private boolean pumping;
-    private boolean opened;
+    private volatile boolean opened;
     private boolean closed;
     private final long openedNanos;
     private final Heartbeat pauseDetector;
@@ -100,7 +102,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         this.lagGauge = metrics.lag.labelValues(schema.name());
         this.store = new ReplicaStore<>(schema, loop, log, with);
         this.queues = new PeerDeltaQueues<>(schema, loop, with);
-        this.antiEntropy = new AntiEntropy<>(store, loop, new Speaker());
+        var speaker = new Speaker();
+        this.antiEntropy = new AntiEntropy<>(store, loop, speaker);
+        this.rounds = new RepairRounds(schema.name(), loop, with.timing(), speaker::send);
     }
 
     /// @param origin on the monotonic clock; the maps of a mesh share it
@@ -137,6 +141,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             return 1;
         }
         return schema.isAwaited() ? HEARTBEAT_TICKS : with.timing().compareEvery();
+    }
+
+    /// Thread-safe.
+    boolean isOpen() {
+        return opened;
     }
 
     void close() {
@@ -319,6 +328,13 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         if (closed) {
             return;
         }
+        PeerDeltaQueue<K> queue = queues.of(from);
+        if (queue != null
+                && !(frame instanceof Frame.NotOpen)
+                && queue.peerOpen(loop.monotonicNanos())) {
+            fetchAwaitedState();
+            pumpSoon();
+        }
         switch (frame) {
             case Frame.Delta delta -> receive(from, delta);
             case Frame.Ack ack -> {
@@ -343,8 +359,43 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             case Frame.Nodes nodes -> antiEntropy.received(from, nodes);
             case Frame.Items items -> antiEntropy.received(from, items);
             case Frame.Want want -> antiEntropy.received(from, want);
+            case Frame.Pull pull -> antiEntropy.received(from, pull);
+            case Frame.Pulled reply -> {
+                if (queue != null && rounds.awaits(from, reply.number())) {
+                    pulled(from, queue, reply);
+                }
+            }
+            case Frame.NotOpen reply -> {
+                if (queue != null && rounds.awaits(from, reply.number())) {
+                    queue.peerStarting(loop.monotonicNanos());
+                    rounds.end(from);
+                    isInformed();
+                }
+            }
         }
         scheduleTick();
+    }
+
+    private void pulled(String from, PeerDeltaQueue<K> queue, Frame.Pulled reply) {
+        metrics.received.labelValues(schema.name()).inc(reply.entries().size());
+        merge(from, reply.entries(), new ArrayList<>());
+        if (rounds.advance(from, reply, antiEntropy.received(from, reply))) {
+            queue.stateReceived();
+            if (stalls.confirmedBy(from)) {
+                with.informed().run();
+            }
+            isInformed();
+        }
+    }
+
+    /// A peer of a release up to 0.5.0 is awaited until the digests are equal.
+    private void fetchAwaitedState() {
+        var peers = new TreeSet<>(stalls.awaited());
+        if (!isInformed()) {
+            peers.addAll(queues.awaited());
+        }
+        peers.removeIf(peer -> !with.links().supports(peer, Mesh.REPAIR_ROUNDS));
+        rounds.runWith(peers);
     }
 
     private void receive(String from, Frame.Delta delta) {
@@ -441,7 +492,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     void peersChanged() {
         if (!closed) {
             queues.peersChanged().forEach(antiEntropy::begin);
-            isInformed();
+            fetchAwaitedState();
             scheduleTick();
         }
     }
@@ -468,6 +519,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         return informed;
     }
 
+    boolean isStarting(String peer) {
+        PeerDeltaQueue<K> queue = queues.of(peer);
+        return queue != null && queue.isPeerStarting();
+    }
+
     boolean hasStalled() {
         return schema.isContended() && stalls.hasStalled();
     }
@@ -487,13 +543,15 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     private void maintain(long tick) {
         if (schema.isAwaited() && pauseDetector.isMissed()) {
+            queues.livePeers().forEach(rounds::end);
             queues.resyncAll().forEach(antiEntropy::begin);
         }
         pauseDetector.beat();
-        if (schema.isContended() && stalls.beat(queues.livePeers(), antiEntropy::begin)) {
+        if (schema.isContended() && stalls.beat(queues.livePeers())) {
             with.informed().run();
         }
-        isInformed();
+        stalls.awaited().forEach(antiEntropy::begin);
+        fetchAwaitedState();
         store.tick();
         giveUp(loop.monotonicNanos());
         lagGauge.set(queues.lagSeconds());

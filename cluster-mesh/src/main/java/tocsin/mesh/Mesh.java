@@ -35,6 +35,10 @@ public final class Mesh implements Replication, AutoCloseable {
     /// entries that won against the write.
     public static final String CONFLICT_REPLIES = "conflict-replies";
 
+    /// The capability to announce on the links: a peer can pull the entries that it lacks, and so
+    /// learns when it has them all.
+    public static final String REPAIR_ROUNDS = "repair-rounds";
+
     private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
 
     private final Links links;
@@ -158,7 +162,9 @@ public final class Mesh implements Replication, AutoCloseable {
         try {
             Frame frame = Frame.decode(bytes);
             MapReplica<?, ?> replica = replicas.get(frame.map());
-            if (replica == null) {
+            if (frame instanceof Frame.Pull pull && (replica == null || !replica.isOpen())) {
+                links.send(from, Frame.encode(new Frame.NotOpen(pull.map(), pull.number())));
+            } else if (replica == null) {
                 metrics.refused.labelValues("map").inc();
             } else {
                 on(replica, () -> replica.received(from, frame));
@@ -194,6 +200,16 @@ public final class Mesh implements Replication, AutoCloseable {
     boolean hasStalled(EventLoop owner) {
         for (MapReplica<?, ?> replica : replicas.values()) {
             if (replica.loop().equals(owner) && replica.hasStalled()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether a peer has yet to open a loop's maps. Call it on that loop.
+    boolean isStarting(EventLoop owner, String peer) {
+        for (MapReplica<?, ?> replica : replicas.values()) {
+            if (replica.loop().equals(owner) && replica.isStarting(peer)) {
                 return true;
             }
         }

@@ -50,6 +50,11 @@ public final class MeshClusterView implements ClusterView {
     }
 
     @Override
+    public boolean isStarting(String peer) {
+        return mesh.isStarting(loop, peer);
+    }
+
+    @Override
     public boolean hasStalled() {
         return mesh.hasStalled(loop);
     }

@@ -23,8 +23,7 @@ final class PeerDeltaQueue<K> {
 
     /// A peer that returns within this time, as after a long garbage collection, is not waited for.
     /// With the time to detect its loss, it was away for less than the pause threshold. Higher acts
-    /// on older state; lower lets one slow member delay the notifications of all, because copies
-    /// that keep changing are never seen to be equal.
+    /// on older state; lower lets one slow member delay the notifications of all.
     private static final Duration BRIEF_ABSENCE =
             ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
 
@@ -32,7 +31,7 @@ final class PeerDeltaQueue<K> {
     /// disk space would otherwise be sent the whole difference over and over.
     static final Duration REPAIR_PAUSE = Duration.ofSeconds(2);
 
-    private static final int LARGEST_DELTA = 512 << 10;
+    static final int LARGEST_DELTA = 512 << 10;
     private static final int MAX_ENTRIES = 2_000;
     private static final int MAX_BACKOFF = 16;
     private static final int STUCK_AT = 4;
@@ -51,9 +50,25 @@ final class PeerDeltaQueue<K> {
     private int comparePause = 1;
     private long metAtNanos;
     private long lostAtNanos;
-    private boolean stateReceived;
+    private Sync sync = Sync.AWAITED;
     private boolean isRepairing;
     private OptionalLong rejectedAtNanos = OptionalLong.empty();
+
+    /// Whether this member has the entries that the peer had when they met.
+    ///
+    /// | State | Event | Next |
+    /// |---|---|---|
+    /// | any | the peer joins, or this process was paused | AWAITED |
+    /// | AWAITED | the peer has yet to open the map | PEER_STARTING |
+    /// | PEER_STARTING | any other message about the map | AWAITED |
+    /// | AWAITED | a round of [RepairRounds] completes, or the digests are equal | RECEIVED |
+    private enum Sync {
+        /// Notifications wait, for at most [PeerDeltaQueue#SYNC_TIMEOUT].
+        AWAITED,
+        /// Nothing waits for the peer, as if it were still down.
+        PEER_STARTING,
+        RECEIVED
+    }
 
     /// Numbers deltas from `number` on, which must exceed those of earlier processes.
     PeerDeltaQueue(long number) {
@@ -93,6 +108,10 @@ final class PeerDeltaQueue<K> {
         return dirty.computeIfAbsent(key, _ -> new ArrayList<>(1));
     }
 
+    boolean isPeerStarting() {
+        return sync == Sync.PEER_STARTING;
+    }
+
     boolean isIdle() {
         return dirty.isEmpty() && inFlight.isEmpty() && repairs.isEmpty();
     }
@@ -114,14 +133,14 @@ final class PeerDeltaQueue<K> {
 
     void inStep() {
         inStep = true;
-        stateReceived = true;
+        stateReceived();
         comparePause = 1;
     }
 
     /// The peer has joined, and may have entries that this member lacks.
     void met(long nowNanos) {
         metAtNanos = nowNanos;
-        stateReceived = false;
+        sync = Sync.AWAITED;
     }
 
     /// A lost peer is live again.
@@ -133,12 +152,28 @@ final class PeerDeltaQueue<K> {
 
     /// This member has all entries of the peer.
     void stateReceived() {
-        stateReceived = true;
+        sync = Sync.RECEIVED;
+    }
+
+    void peerStarting(long nowNanos) {
+        pause(nowNanos);
+        sync = Sync.PEER_STARTING;
+    }
+
+    /// Notes a message about the map, and returns whether the peer has just opened it. What it
+    /// dropped before is then sent again without a backoff.
+    boolean peerOpen(long nowNanos) {
+        if (sync != Sync.PEER_STARTING) {
+            return false;
+        }
+        pause(nowNanos);
+        met(nowNanos);
+        return true;
     }
 
     /// Whether the state that the peer joined with has arrived, or the wait has timed out.
     boolean isStateReceived(long nowNanos) {
-        return stateReceived || nowNanos - metAtNanos >= SYNC_TIMEOUT.toNanos();
+        return sync != Sync.AWAITED || nowNanos - metAtNanos >= SYNC_TIMEOUT.toNanos();
     }
 
     /// A new entry arrived, so the next comparison should follow soon.

@@ -78,7 +78,9 @@ final class PeerDeltaQueues<K> {
     void enqueue(List<K> keys, Confirmation confirmation) {
         for (String peer : awaitsAll ? relay.members() : relay.next(links.self())) {
             PeerDeltaQueue<K> queue = live.get(peer);
-            if (queue != null) {
+            if (queue != null && queue.isPeerStarting()) {
+                keys.forEach(key -> enqueue(peer, key));
+            } else if (queue != null) {
                 busy.add(peer);
                 Confirmation.Asked asked = confirmation.asked(keys.size());
                 for (K key : keys) {
@@ -283,6 +285,15 @@ final class PeerDeltaQueues<K> {
             synced &= queue.isStateReceived(now);
         }
         return unannounced.isEmpty() && (synced || (!relay.isSmall() && areInStep()));
+    }
+
+    /// The peers whose initial state is awaited. A large cluster waits for equal digests instead.
+    List<String> awaited() {
+        return live.entrySet().stream()
+                .filter(each ->
+                        relay.isSmall() && !each.getValue().isStateReceived(loop.monotonicNanos()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// Whether all live peers have acknowledged all that was written.

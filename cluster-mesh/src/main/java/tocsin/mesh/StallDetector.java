@@ -7,18 +7,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /// Detects that a loop did not run for longer than its peers wait for a reply. They may then have
 /// acted without this member, or dropped it and replicated nothing to it.
 ///
 /// After a short stall, the member only has to show that it keeps running. After one that is long
-/// enough to be dropped, it then also asks its peers to compare their copies of the map. A peer
-/// confirms only if it counts this member as live and the copies are equal. The member has
-/// recovered when those that have confirmed make a majority with it, or after the sync timeout.
-/// Waiting for all would add their pauses to its own. If it stalls again within that timeout, it is
-/// starved and would probably stall during a send too, so it waits for the whole timeout. Confined
-/// to that loop.
+/// enough to be dropped, it then also fetches its peers' entries of the map, as when they meet. A
+/// peer confirms only if it counts this member as live. The member has recovered when those that
+/// have confirmed make a majority with it, or after the sync timeout. Waiting for all would add
+/// their pauses to its own. If it stalls again within that timeout, it is starved and would
+/// probably stall during a send too, so it waits for the whole timeout. Confined to that loop.
 final class StallDetector {
     private final EventLoop loop;
     private final long longestGapNanos;
@@ -40,9 +38,7 @@ final class StallDetector {
 
     /// Records that the loop runs, and returns whether it has just recovered from a stall. Call
     /// this at every tick.
-    ///
-    /// @param compare asks a peer to compare its copy
-    boolean beat(Collection<String> peers, Consumer<String> compare) {
+    boolean beat(Collection<String> peers) {
         long now = loop.monotonicNanos();
         long gap = now - beatNanos;
         beatNanos = now;
@@ -58,13 +54,16 @@ final class StallDetector {
             timeoutNanos = now + ClusterTiming.DEFAULT.syncTimeout().toNanos();
         } else if (now - timeoutNanos >= 0) {
             unconfirmed.clear();
-        } else if (isSteady() && !starved) {
-            List.copyOf(unconfirmed).forEach(compare);
         }
         return recover();
     }
 
-    /// Records that a peer's copy is equal, and returns whether that completes the recovery. A
+    /// The peers whose state is to be fetched now.
+    List<String> awaited() {
+        return isSteady() && !starved ? List.copyOf(unconfirmed) : List.of();
+    }
+
+    /// Records that a peer's state has arrived, and returns whether that completes the recovery. A
     /// reply that has waited through the stall proves nothing.
     boolean confirmedBy(String peer) {
         if (isSteady() && !starved && unconfirmed.remove(peer) && --confirmationsNeeded == 0) {

@@ -32,6 +32,24 @@ final class FrameFuzzTest {
                                             new DigestTree.Node(3, 77),
                                             new long[] {1, 2},
                                             new long[] {3, 4}))),
+                    new Frame.Pull(
+                            "m",
+                            3,
+                            List.of(DigestTree.Node.ROOT, new DigestTree.Node(3, 77)),
+                            new long[] {1, 2}),
+                    new Frame.Pulled(
+                            "m",
+                            3,
+                            true,
+                            List.of(new Frame.Sums(DigestTree.Node.ROOT, new long[64])),
+                            List.of(
+                                    new Frame.Listing(
+                                            new DigestTree.Node(3, 77),
+                                            new long[] {1},
+                                            new long[] {3})),
+                            1,
+                            List.of(new byte[] {1, 2})),
+                    new Frame.NotOpen("m", 3),
                     new Frame.Want("m", new long[] {1, 2, 3}));
 
     @Test

@@ -26,6 +26,11 @@ public interface ClusterView {
         return false;
     }
 
+    /// Whether a live peer has yet to recover its state. What it announced before is out of date.
+    default boolean isStarting(String peer) {
+        return false;
+    }
+
     /// Whether this member's system clock is far from the majority's, so that its peers should send
     /// and evaluate in its place.
     default boolean hasWrongClock() {

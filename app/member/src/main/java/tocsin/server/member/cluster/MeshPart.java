@@ -106,6 +106,7 @@ public final class MeshPart {
                 new HashSet<String>(
                         Set.of(
                                 Mesh.CONFLICT_REPLIES,
+                                Mesh.REPAIR_ROUNDS,
                                 HistoryReplication.CAPABILITY,
                                 FILE_DIFFERENCES,
                                 SCOPES,
