@@ -311,8 +311,7 @@ public final class AlertStore {
             return false;
         }
         if (merged.isResolved(now)) {
-            // A repeated resolution changes nothing.
-            return old.isResolved(now) && old.endsAt().equals(merged.endsAt());
+            return repeatsResolution(old, merged);
         }
         long left = before.merged().endsAt().toEpochMilli() - now.toEpochMilli();
         long wanted = merged.endsAt().toEpochMilli() - now.toEpochMilli();
@@ -335,6 +334,12 @@ public final class AlertStore {
         var _ = trackWrite(writes.done().toCompletableFuture(), alerts);
     }
 
+    private boolean repeatsResolution(Alert old, Alert next) {
+        return old.isResolved(loop.now())
+                && old.endsAt().equals(next.endsAt())
+                && hasSameContent(old, next);
+    }
+
     private static boolean hasSameContent(Alert old, Alert merged) {
         return old.startsAt().equals(merged.startsAt())
                 && old.labels().equals(merged.labels())
@@ -345,7 +350,13 @@ public final class AlertStore {
 
     private void changed(AlertKey key, Optional<Alert> before, Optional<Alert> after) {
         if (after.isPresent()) {
-            notifyListeners(set(key, after.get()), key.source().equals(self));
+            boolean here = key.source().equals(self);
+            Alert old = get(key.alert());
+            Tracked entry = set(key, after.get());
+            // A sender posts its resolution to every member, and each may store a copy.
+            if (here || old == null || !repeatsResolution(old, entry.alert())) {
+                notifyListeners(entry, here);
+            }
         } else if (before.isPresent()) {
             forget(key);
         }

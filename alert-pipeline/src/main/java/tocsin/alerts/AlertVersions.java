@@ -39,15 +39,20 @@ class AlertVersions {
         }
     }
 
-    /// Whether the versions that other sources have left behind would change the times of this one.
-    /// Its writer has merged them already, in the order of their arrival.
+    /// Whether a version that another source has left behind would change the times of this one,
+    /// whose writer has merged it already. Each is judged alone, because a concurrent write can
+    /// replace those in between.
     final boolean wouldAlter(String from, Alert version, Instant now) {
-        if (several == null && from.equals(source)) {
-            return false;
+        if (several == null) {
+            return !from.equals(source) && alters(merged(), version, now);
         }
-        var versions = new HashMap<>(several == null ? Map.of(source, merged()) : several);
-        versions.put(from, version);
-        Alert result = AlertMerge.of(versions.values(), now);
+        return several.entrySet().stream()
+                .anyMatch(other ->
+                        !from.equals(other.getKey()) && alters(other.getValue(), version, now));
+    }
+
+    private static boolean alters(Alert other, Alert version, Instant now) {
+        Alert result = AlertMerge.of(List.of(other, version), now);
         return !result.startsAt().equals(version.startsAt())
                 || !result.endsAt().equals(version.endsAt())
                 || !result.updatedAt().equals(version.updatedAt());

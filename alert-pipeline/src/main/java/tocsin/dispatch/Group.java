@@ -164,13 +164,13 @@ final class Group {
         return found;
     }
 
-    /// Removes the flushed alerts that were resolved at `at` and have not changed since.
+    /// Removes the flushed alerts that were resolved at `at` and still have the same times.
     void forget(List<Alert> flushed, Instant at) {
         for (Alert alert : flushed) {
             Tracked there = alerts.get(alert.fingerprint());
             if (alert.isResolved(at)
                     && there != null
-                    && there.alert().updatedAt().equals(alert.updatedAt())
+                    && there.alert().startsAt().equals(alert.startsAt())
                     && there.alert().endsAt().equals(alert.endsAt())) {
                 alerts.remove(alert.fingerprint());
                 expired.remove(alert.fingerprint());

@@ -38,7 +38,7 @@ final class ClusterEqualsOneMemberTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 5, 23})
+    @ValueSource(longs = {5, 14, 23, 47})
     @Tag("long")
     void threeMembersSendWhatOneSends(long seed) {
         List<Sent> one = run(seed, 1, Posting.TO_ONE);
