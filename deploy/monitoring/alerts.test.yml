@@ -41,6 +41,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tocsin_mesh_clock_skew_seconds{job="tocsin", instance="healthy", peer="other"}', values: 0x60}
+      - {series: 'tocsin_mesh_clock_skew_seconds{job="tocsin", instance="healthy", peer="failing"}', values: 0x9 300x50}
+      - {series: 'tocsin_mesh_clock_skew_seconds{job="tocsin", instance="failing", peer="other"}', values: 0x9 -300x50}
+      - {series: 'tocsin_mesh_clock_skew_seconds{job="tocsin", instance="failing", peer="healthy"}', values: 0x9 -300x50}
+    alert_rule_test:
+      - {alertname: TocsinClockWrong, eval_time: 19m, exp_alerts: []}
+      - alertname: TocsinClockWrong
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {job: tocsin, instance: failing, severity: warning}
+            exp_annotations: {summary: "The clock of failing is over a minute from those of all its peers.", runbook: "docs/guides/monitoring.md#tocsinclockwrong"}
+
+  - interval: 1m
+    input_series:
       - {series: 'tocsin_mesh_replication_lag_seconds{job="tocsin", instance="healthy", map="silences"}', values: 1x60}
       - {series: 'tocsin_mesh_replication_lag_seconds{job="tocsin", instance="failing", map="silences"}', values: 1x9 60x50}
     alert_rule_test:

@@ -25,6 +25,14 @@ groups:
           summary: "{{ $labels.instance }} cannot reach all of its peers."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinpeerunreachable'
 
+      - alert: TocsinClockWrong
+        expr: min without (peer) (abs(tocsin_mesh_clock_skew_seconds{job="tocsin"})) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is over a minute from those of all its peers."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinclockwrong'
+
       - alert: TocsinReplicationLagging
         expr: max without (map) (tocsin_mesh_replication_lag_seconds{job="tocsin"}) > 30
         for: 5m
