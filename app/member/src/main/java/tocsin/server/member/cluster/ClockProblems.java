@@ -10,14 +10,17 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Describes the members' wrong clocks, for the log and the banner. Thread-safe.
 final class ClockProblems {
     private static final Logger LOG = LoggerFactory.getLogger(ClockProblems.class);
 
     private final ClusterClock clock;
-    private final AtomicInteger logged = new AtomicInteger();
+    private final AtomicReference<Wrong> logged = new AtomicReference<>(new Wrong(false, Set.of()));
+
+    private record Wrong(boolean own, Set<String> peers) {}
 
     ClockProblems(ClusterClock clock) {
         this.clock = clock;
@@ -42,10 +45,11 @@ final class ClockProblems {
     }
 
     void logChanges() {
-        List<String> problems = current();
-        if (logged.getAndSet(problems.size()) == problems.size()) {
+        var wrong = new Wrong(clock.error().isPresent(), clock.peerErrors().keySet());
+        if (logged.getAndSet(wrong).equals(wrong)) {
             return;
         }
+        List<String> problems = current();
         problems.forEach(LOG::warn);
         if (problems.isEmpty()) {
             LOG.info("The clocks of the live members agree again");
