@@ -495,8 +495,7 @@ public final class Dispatcher implements AlertStore.Listener {
         groups.remove(group.id());
         parts.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();
-        // The first in rank may never have had the group, so whoever finds its timer running ends
-        // it.
+        // The first in rank may never have had the group, so any member ends its timer.
         if (parts.states()
                 .get(group.id())
                 .filter(shared -> !shared.ended() && shared.version() <= last.version())

@@ -191,8 +191,7 @@ final class PendingNotification {
     /// A notification from before this time is repeated, for its age or for an escalation step.
     private Instant repeatBefore(List<PendingFlush> active, Instant lastSent) {
         // Nobody knows the age of an entry from the future. Only its writer repeats it, or two
-        // members
-        // whose clocks disagree would take turns for ever.
+        // members whose clocks disagree would take turns for ever.
         if (Instants.isFromFuture(lastSent, store.loop().now())
                 && !store.leases().isLivePeer(store.log().writer(key))) {
             return repeatBefore(active, Instant.MIN).isAfter(Instant.MIN)

@@ -66,7 +66,7 @@ public final class GroupProgress {
     }
 
     public Optional<RuleGroupMark> of(String group) {
-        return marks.get(group).map(GroupProgress::withRealTime);
+        return marks.get(group).map(this::withRealTime);
     }
 
     /// A mark from a clock that was ahead wins every merge until its time. Later marks are
@@ -81,12 +81,15 @@ public final class GroupProgress {
                 .orElse(mark);
     }
 
-    private static RuleGroupMark withRealTime(RuleGroupMark stored) {
+    private RuleGroupMark withRealTime(RuleGroupMark stored) {
         return isDisplaced(stored) ? at(stored.ticks().getFirst().slot(), stored) : stored;
     }
 
-    private static boolean isDisplaced(RuleGroupMark stored) {
-        return !stored.ticks().isEmpty()
+    /// Once the stored time has come, it counts. If the clock was behind instead, its return would
+    /// otherwise look like downtime.
+    private boolean isDisplaced(RuleGroupMark stored) {
+        return stored.slot().isAfter(clock.instant())
+                && !stored.ticks().isEmpty()
                 && stored.ticks().getFirst().slot().isBefore(stored.slot());
     }
 
