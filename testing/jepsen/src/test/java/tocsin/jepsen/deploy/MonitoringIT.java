@@ -37,6 +37,7 @@ class MonitoringIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static Daemon member;
+    private static Daemon peer;
     private static String url;
     private static String manual;
 
@@ -44,6 +45,7 @@ class MonitoringIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         String address = "127.0.0.1:" + FreePort.find();
+        String mesh = "127.0.0.1:" + FreePort.find();
         url = "http://" + address;
         manual = Files.readString(ROOT.resolve("docs/guides/monitoring.md"));
         String routing =
@@ -85,12 +87,29 @@ class MonitoringIT {
                                 "--rules=" + FILES.resolve("heartbeat.yml"),
                                 "--storage.path=" + folder.resolve("data"),
                                 "--web.listen-address=" + address,
-                                "--cluster.listen-address=127.0.0.1:" + FreePort.find()));
+                                "--cluster.listen-address=" + mesh));
         member.start();
+        // Some metrics have a series only for each peer. This one has no rules and sends nothing.
+        Path silent =
+                Files.writeString(
+                        folder.resolve("peer.yml"),
+                        "{route: {receiver: nobody}, receivers: [{name: nobody}]}");
+        peer =
+                new Daemon(
+                        "peer",
+                        folder.resolve("peer-log"),
+                        tocsin(
+                                "--config.file=" + silent,
+                                "--storage.path=" + folder.resolve("peer-data"),
+                                "--web.listen-address=127.0.0.1:" + FreePort.find(),
+                                "--cluster.listen-address=127.0.0.1:" + FreePort.find(),
+                                "--cluster.peer=" + mesh));
+        peer.start();
     }
 
     @AfterAll
     static void stop() {
+        peer.close();
         member.close();
     }
 
