@@ -1,5 +1,6 @@
 package tocsin.silence;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
@@ -13,7 +14,6 @@ import tocsin.silence.SilenceAnswer.Invalid;
 import tocsin.silence.SilenceAnswer.Stored;
 import tocsin.silence.SilenceAnswer.Unknown;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,9 +37,6 @@ import java.util.stream.Stream;
 public final class Silences {
     /// The log and peers reject much larger entries.
     private static final int MAX_BYTES = 4 << 20;
-
-    /// A larger backward step between queries means that the clock was corrected.
-    private static final Duration CLOCK_STEP_THRESHOLD = Duration.ofMinutes(1);
 
     private final ReplicatedMap<String, Silence> map;
     private final EventLoop loop;
@@ -274,7 +271,7 @@ public final class Silences {
     private void noteTime(Instant now) {
         if (now.isAfter(latest)) {
             latest = now;
-        } else if (now.isBefore(latest.minus(CLOCK_STEP_THRESHOLD))) {
+        } else if (now.isBefore(latest.minus(Instants.WRONG_CLOCK))) {
             cache = new FingerprintMap<>();
             latest = now;
         }

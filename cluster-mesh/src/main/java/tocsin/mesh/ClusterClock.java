@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// A member's wall time: that of its system clock, unless that is over a minute from the time of a
 /// majority of the live members. It is then the majority's. Thread-safe.
@@ -110,13 +111,10 @@ public final class ClusterClock implements InstantSource {
                         .filter(last -> last.outvoted() || own > last.origin())
                         .map(last -> List.of(last.origin()))
                         .orElse(List.of());
+        List<Long> votes = Stream.concat(peers.stream(), earlier.stream()).toList();
         agreement =
                 peers.stream()
-                        .filter(peer ->
-                                2
-                                                * (near(peers, peer, TOLERANCE_MILLIS)
-                                                        + near(earlier, peer, TOLERANCE_MILLIS))
-                                        > members)
+                        .filter(peer -> 2 * near(votes, peer, TOLERANCE_MILLIS) > members)
                         .max(Comparator.naturalOrder())
                         .map(peer ->
                                 near(earlier, peer, JITTER_MILLIS) > 0 ? earlier.getFirst() : peer)

@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 
 import tocsin.durable.DurableLog;
 import tocsin.mesh.Links;
-import tocsin.mesh.internal.Reachability;
+import tocsin.server.member.cluster.MissingPeers;
 
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ClusterMetrics {
         gauge(
                 "alertmanager_cluster_failed_peers",
                 "Peers that failed, or are configured but unreachable.",
-                () -> failedPeers(links));
+                new MissingPeers(links)::unreachable);
         gauge(
                 "alertmanager_peer_position",
                 "Position of this member among the live members, by name.",
@@ -55,12 +55,6 @@ public final class ClusterMetrics {
         updates("sent");
         updates("received");
         joinsAndLeaves(links);
-    }
-
-    private static int failedPeers(Links links) {
-        List<String> live = links.peers().stream().map(Links.Peer::name).toList();
-        return Math.max(links.failed(), links.named() - live.size())
-                + links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN).among(live);
     }
 
     /// Alertmanager gossips one message for each entry, so entries are the comparable count.

@@ -58,6 +58,7 @@ public final class MeshPart {
     private final Environment environment;
     private final Connection connection;
     private final Links links;
+    private final MissingPeers missing;
     private final MapLogs logs;
     private final Mesh mesh;
     private final ClockProblems clocks;
@@ -74,6 +75,7 @@ public final class MeshPart {
         this.logs = logs;
         this.connection = connection;
         links = connection.links();
+        missing = new MissingPeers(links);
         mesh =
                 environment.opened(
                         "mesh",
@@ -257,17 +259,12 @@ public final class MeshPart {
 
     /// The peers that run, but cannot be reached.
     public Reachability reachability() {
-        return links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN);
+        return missing.reachability();
     }
 
     /// The peers with which this member exchanges no state, also if others keep them live.
     public int unreachablePeers() {
-        return absentPeers() + reachability().among(peerNames());
-    }
-
-    /// Members that failed, or that were configured and never joined.
-    private int absentPeers() {
-        return Math.max(links.failed(), links.named() - links.peers().size());
+        return missing.unreachable();
     }
 
     /// The advertised `host:port`; empty if clustering is off.
@@ -287,7 +284,7 @@ public final class MeshPart {
 
     /// The members that notify or are in shadow mode, for use on `loop`.
     public MemberModes modes(EventLoop loop) {
-        IntSupplier unreachable = this::absentPeers;
+        IntSupplier unreachable = missing::absent;
         if (address().isPresent() && settings.cluster().peers().isEmpty()) {
             var known =
                     new KnownPeers(
@@ -295,7 +292,7 @@ public final class MeshPart {
             Runnable observe = () -> known.observe(links.peers().size());
             links.watch(observe);
             observe.run();
-            unreachable = () -> Math.max(absentPeers(), known.most() - links.peers().size());
+            unreachable = () -> Math.max(missing.absent(), known.most() - links.peers().size());
         }
         return new MemberModes(cluster(loop), links::supports, unreachable, settings.shadowMode());
     }

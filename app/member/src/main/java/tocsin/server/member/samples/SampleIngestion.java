@@ -20,7 +20,6 @@ import tocsin.server.member.environment.StartException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.RemoteWriteReceiver;
-import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.otlp.OtlpMetrics;
@@ -177,11 +176,6 @@ public final class SampleIngestion implements SampleCoverage {
         return replication.isPresent()
                 ? replication.get().completeSince()
                 : integrity().completeSince();
-    }
-
-    /// This member's damaged blocks that have not been replaced. Does not block.
-    public List<BlockDamage> damagedBlocks() {
-        return integrity().damaged();
     }
 
     private StoreIntegrity integrity() {
