@@ -259,7 +259,7 @@ public final class Dispatcher implements AlertStore.Listener {
                 group = begin(route, labels, alert, origin == Origin.POSTED_HERE);
             }
             if (open && !before.held().contains(id) && group.isNewButForHolds(alert, heldEnd)) {
-                flushAsNew(group, alert);
+                flushEarly(group, GroupState.firstFlush(route, alert));
             }
             if (group.put(tracked)) {
                 joined.add(group, alert);
@@ -342,23 +342,26 @@ public final class Dispatcher implements AlertStore.Listener {
         if (open && !isNew) {
             // A peer flushed it before this member had its alerts, but this member may be the
             // sender.
-            flushAsNew(group, alert);
+            flushEarly(group, GroupState.firstFlush(route, alert));
         }
         return group;
     }
 
-    /// Adds the flush that a new group of this alert would have, unless a regular one comes first.
-    private void flushAsNew(Group group, Alert alert) {
-        Instant first = GroupState.first(group.route(), alert, Optional.empty()).nextFlush();
+    /// Adds a flush of the groups with this key, unless their regular one comes first.
+    public void flushEarly(String groupKey, Instant at) {
+        groups.withKey(groupKey).forEach(group -> flushEarly(group, at));
+    }
+
+    private void flushEarly(Group group, Instant at) {
         long version = group.state().version();
-        if (first.isBefore(group.state().nextFlush())) {
+        if (at.isBefore(group.state().nextFlush())) {
             parts.loop()
                     .after(
-                            Duration.between(parts.loop().now(), first),
+                            Duration.between(parts.loop().now(), at),
                             () -> {
                                 if (groups.get(group.id()) == group
                                         && group.state().version() == version) {
-                                    flush(group, first);
+                                    flush(group, at);
                                 }
                             });
         }

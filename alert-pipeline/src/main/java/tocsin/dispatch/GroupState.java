@@ -18,10 +18,15 @@ public record GroupState(long version, Instant nextFlush, boolean ended) {
     ///
     /// @param ended the last timer of an earlier group with this key
     static GroupState first(Route route, Alert alert, Optional<GroupState> ended) {
+        return new GroupState(
+                ended.map(GroupState::version).orElse(0L) + 1, firstFlush(route, alert), false);
+    }
+
+    /// When a new group of this alert is flushed.
+    static Instant firstFlush(Route route, Alert alert) {
         Instant received = alert.updatedAt();
         boolean isOld = alert.startsAt().plus(route.groupWait()).isBefore(received);
-        Instant first = isOld ? received : received.plus(route.groupWait());
-        return new GroupState(ended.map(GroupState::version).orElse(0L) + 1, first, false);
+        return isOld ? received : received.plus(route.groupWait());
     }
 
     /// Whether no member ran this timer when an alert arrived. Releases up to 0.5.0 leave such

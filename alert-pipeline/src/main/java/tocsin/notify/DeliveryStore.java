@@ -16,6 +16,7 @@ import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
+import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.replica.Stamp;
@@ -44,6 +45,7 @@ record DeliveryStore(
         Letters outbox,
         SendLeases leases,
         Escalations escalations,
+        StepPages steps,
         Function<Fingerprint, @Nullable Alert> alerts,
         Duration alertRetention) {
     /// The notification log entry with the alerts in doubt.

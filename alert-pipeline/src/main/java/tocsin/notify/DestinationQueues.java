@@ -4,7 +4,6 @@ import tocsin.nflog.LogKey;
 import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
-import tocsin.receipt.internal.FollowUp;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -53,8 +52,7 @@ final class DestinationQueues {
 
     private Optional<CallSpacing> spacing(Integration integration) {
         return integration
-                .notifier()
-                .unwrap(FollowUp.class)
+                .followUp()
                 .flatMap(provider ->
                         provider.phone()
                                 .map(phone ->

@@ -6,7 +6,6 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.GroupFlush;
 import tocsin.oncall.internal.Reach;
-import tocsin.oncall.internal.StepPages;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -27,10 +26,6 @@ import java.util.stream.Stream;
 record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
     private static final Duration MAX_REFRESH = Duration.ofHours(1);
 
-    private StepPages steps() {
-        return store.escalations().unwrap(StepPages.class);
-    }
-
     /// Updates the timers of a flush's alerts, whatever will become of its notifications.
     void flushed(Flush flush) {
         Route route = flush.route();
@@ -44,7 +39,8 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                         .filter(alert ->
                                 !firing.contains(alert.fingerprint()) && isMuted(alert, flush))
                         .toList();
-        steps().flushed(
+        store.steps()
+                .flushed(
                         new GroupFlush(
                                 flush.key(),
                                 receiver,
@@ -59,7 +55,8 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
 
     /// Stops the steps of silenced alerts, since a short silence can end before the next flush.
     void stop(Predicate<Alert> isSilenced) {
-        steps().stop(
+        store.steps()
+                .stop(
                         isSilenced,
                         (group, receiver, alerts) ->
                                 routes(alerts.getFirst(), group, receiver).stream()
@@ -76,7 +73,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
             return;
         }
         var paged = new ArrayList<>(targets.escalations(group, route.receiver()));
-        if (steps().reach().isFirstStep(route.receiver())) {
+        if (store.steps().reach().isFirstStep(route.receiver())) {
             paged.addAll(targets.primaries(group, route.receiver()));
         }
         for (DeliveryTarget target : paged) {
@@ -135,8 +132,8 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
     /// @param hasGroup whether a route leads to a group key and receiver
     Map<String, Set<Alert>> failed(
             Collection<LogKey> undelivered, BiPredicate<String, String> hasGroup) {
-        Map<String, Set<Alert>> failed = steps().failed(hasGroup);
-        Reach reach = steps().reach();
+        Map<String, Set<Alert>> failed = store.steps().failed(hasGroup);
+        Reach reach = store.steps().reach();
         undelivered.stream()
                 .filter(key ->
                         reach.fallback(key.receiver()).isPresent()
@@ -147,7 +144,8 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                                 .outbox()
                                 .open(key)
                                 .filter(entry ->
-                                        steps().chain(key.group(), key.receiver(), entry.since())
+                                        store.steps()
+                                                .chain(key.group(), key.receiver(), entry.since())
                                                 .hasFailed())
                                 .stream()
                                 .flatMap(entry -> entry.firing().stream())

@@ -1,6 +1,9 @@
 package tocsin.notify;
 
 import tocsin.nflog.LogKey;
+import tocsin.receipt.internal.FollowUp;
+
+import java.util.Optional;
 
 /// One integration of a receiver.
 ///
@@ -24,5 +27,10 @@ public record Integration(
     /// Its notification log key for a group and receiver.
     public LogKey key(String group, String receiver) {
         return new LogKey(group, receiver, name, index);
+    }
+
+    /// Empty unless the provider reports the outcome of a request later.
+    Optional<FollowUp> followUp() {
+        return notifier.unwrap(FollowUp.class);
     }
 }

@@ -22,8 +22,8 @@ import tocsin.notify.delivery.DeliveryMachine;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.internal.DeliveryControl;
 import tocsin.notify.plan.Plan;
-import tocsin.oncall.internal.PagingState;
 import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -34,7 +34,6 @@ import tocsin.outbox.Terms;
 import tocsin.quota.Quotas;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
-import tocsin.receipt.internal.ReceiptFollower;
 import tocsin.receipt.internal.Replies;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
@@ -144,12 +143,12 @@ public final class Notifications {
                         parts.letters(),
                         leases,
                         parts.escalations(),
+                        parts.escalations().unwrap(StepPages.class),
                         parts.alerts(),
                         parts.remembered());
         this.targets = new TargetResolver(store, this::pendingSince);
         leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
-        parts.escalations()
-                .unwrap(StepPages.class)
+        store.steps()
                 .follow(group ->
                         new GroupDeliveries(
                                 group, targets, store, this::isDown, this::reachedNobody));
@@ -197,11 +196,21 @@ public final class Notifications {
     ///
     /// @throws ClassCastException if there is none of this type
     public <T> T unwrap(Class<T> type) {
-        ReceiptFollower follower = this::follow;
-        return type.cast(type == PagingState.class ? new Steps() : follower);
+        return type.cast(new Control());
     }
 
-    private final class Steps implements PagingState {
+    private final class Control implements DeliveryControl {
+        @Override
+        public StepPages steps() {
+            return store.steps();
+        }
+
+        @Override
+        public void follow(Replies replies, Predicate<Alert> isSilenced) {
+            var alarms = new Alarms(store, targets, peers, isSilenced);
+            poller = Optional.of(new ReceiptPoller(replies, alarms, sender, peers, targets));
+        }
+
         @Override
         public void stopSilenced(Predicate<Alert> isSilenced) {
             mailbox.execute(() -> targets.escalating().stop(isSilenced));
@@ -216,18 +225,6 @@ public final class Notifications {
                                     liveRoutes.apply(group).stream()
                                             .anyMatch(route -> route.receiver().equals(receiver)));
         }
-    }
-
-    private void follow(Replies replies, Predicate<Alert> silenced) {
-
-        poller =
-                Optional.of(
-                        new ReceiptPoller(
-                                replies,
-                                new Alarms(store, targets, peers, silenced),
-                                sender,
-                                peers,
-                                targets));
     }
 
     private boolean reachedNobody(LogKey key, Instant since) {
@@ -368,17 +365,28 @@ public final class Notifications {
 
     /// Delivers a flush to its targets, and calls `done` once when all have finished.
     public void tell(Flush flush, Consumer<Outcome> done) {
-        mailbox.execute(() -> {
-            recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
-            targets.escalating().flushed(flush);
-            List<DeliveryTarget> all = targets.of(flush);
-            if (all.isEmpty()) {
-                done.accept(Outcome.DONE);
-                return;
-            }
-            var outcomes = new AllOf(all.size(), done);
-            all.forEach(target -> offer(target, flush, outcomes::accept));
-        });
+        mailbox.execute(() -> flush(flush, done));
+    }
+
+    /// The steps of a flush. The dispatcher has chosen its time and its alerts.
+    private void flush(Flush flush, Consumer<Outcome> done) {
+        // Record what is muted. Each attempt applies muting again.
+        recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
+        // Start, pass on and stop the timers of escalations.
+        targets.escalating().flushed(flush);
+        // Find the route's integrations, and those of the fallback and the steps that are due.
+        List<DeliveryTarget> due = targets.of(flush);
+        // For each, the Planner deduplicates, and the DeliveryMachine waits, sends and records.
+        offerToAll(due, flush, done);
+    }
+
+    private void offerToAll(List<DeliveryTarget> all, Flush flush, Consumer<Outcome> done) {
+        if (all.isEmpty()) {
+            done.accept(Outcome.DONE);
+            return;
+        }
+        var outcomes = new AllOf(all.size(), done);
+        all.forEach(target -> offer(target, flush, outcomes::accept));
     }
 
     private void offer(DeliveryTarget target, Flush flush, Consumer<Outcome> done) {

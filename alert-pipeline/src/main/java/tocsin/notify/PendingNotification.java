@@ -13,7 +13,6 @@ import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
 import tocsin.outbox.Letter;
-import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
@@ -214,7 +213,7 @@ final class PendingNotification {
 
     /// How much each firing alert needs the recipient. Empty unless the integration rings a phone.
     Map<Fingerprint, Urgency> urgency(Selection selection, Integration integration) {
-        if (integration.notifier().unwrap(FollowUp.class).isEmpty()) {
+        if (integration.followUp().isEmpty()) {
             return Map.of();
         }
         Predicate<Alert> wanted =

@@ -5,7 +5,6 @@ import tocsin.incident.IncidentKey;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Reach;
-import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.receipt.internal.FollowUp;
@@ -97,9 +96,7 @@ final class TargetResolver {
     }
 
     private Function<Alert, List<Page>> duePagesByAlert(Flush flush) {
-        return store.escalations()
-                .unwrap(StepPages.class)
-                .duePages(flush.key(), flush.route().receiver());
+        return store.steps().duePages(flush.key(), flush.route().receiver());
     }
 
     private static IncidentKey incident(Flush flush) {
@@ -138,7 +135,7 @@ final class TargetResolver {
         for (Integration each :
                 receiver == null ? List.<Integration>of() : receiver.integrations()) {
             if (each.index() == key.index() && each.name().equals(key.integration())) {
-                return each.notifier().unwrap(FollowUp.class);
+                return each.followUp();
             }
         }
         return Optional.empty();
@@ -193,7 +190,7 @@ final class TargetResolver {
     }
 
     private Reach reach() {
-        return store.escalations().unwrap(StepPages.class).reach();
+        return store.steps().reach();
     }
 
     /// Which alerts a target needs now, besides those that it has already been sent.

@@ -40,15 +40,14 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.DeliveryControl;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OverrideSchema;
-import tocsin.oncall.internal.PagingState;
 import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxSchema;
@@ -60,7 +59,6 @@ import tocsin.pipeline.internal.late.LateAlerts;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
-import tocsin.receipt.internal.ReceiptFollower;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Receipts;
 import tocsin.receipt.internal.Replies;
@@ -102,6 +100,7 @@ public final class AlertPipeline {
     private final Receipts receipts;
     private final Duty duty;
     private final Notifications notifications;
+    private final DeliveryControl delivery;
     private final Dispatcher dispatcher;
     private final LateAlerts late;
     private final IsolationHold isolation;
@@ -172,13 +171,14 @@ public final class AlertPipeline {
         var shifts = parts.replication().open(new DutySchema(), loop);
         this.duty = new Duty(parts.peers(), shifts, loop, config.route());
         this.notifications = openNotifications(parts, settings, registry);
+        this.delivery = notifications.unwrap(DeliveryControl.class);
         this.receipts =
                 new Receipts(
                         parts.replication().open(new ReceiptSchema(), loop),
                         loop,
                         recorder,
                         registry);
-        notifications.unwrap(ReceiptFollower.class).follow(replies(), this::isSilenced);
+        delivery.follow(replies(), this::isSilenced);
         this.late =
                 new LateAlerts(
                         loop,
@@ -219,7 +219,7 @@ public final class AlertPipeline {
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);
         notifications.holdResolutions(isolation::resolutionWaitsUntil);
-        late.onResumed(this::flushAsNew);
+        late.onResumed(this::holdEnded);
         log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
@@ -230,8 +230,7 @@ public final class AlertPipeline {
     }
 
     private void useReach() {
-        escalations
-                .unwrap(StepPages.class)
+        delivery.steps()
                 .use(
                         new Reach(
                                 ConfiguredReach.integrations(config.receivers()),
@@ -241,7 +240,7 @@ public final class AlertPipeline {
     }
 
     private Reach reach() {
-        return escalations.unwrap(StepPages.class).reach();
+        return delivery.steps().reach();
     }
 
     /// Waits a moment, so that many new silences cost one pass over the escalating alerts.
@@ -252,7 +251,7 @@ public final class AlertPipeline {
                     Duration.ofSeconds(1),
                     () -> {
                         silencesChanged = false;
-                        notifications.unwrap(PagingState.class).stopSilenced(this::isSilenced);
+                        delivery.stopSilenced(this::isSilenced);
                     });
         }
     }
@@ -617,7 +616,7 @@ public final class AlertPipeline {
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.
-    private void flushAsNew(Fingerprint id) {
+    private void holdEnded(Fingerprint id) {
         Alert alert = alerts.get(id);
         if (alert == null) {
             return;
@@ -626,7 +625,7 @@ public final class AlertPipeline {
             String group = notifications.groupKey(route, alert);
             recovery.firesAgain(group, id);
             if (!notifications.isOwed(group, route.receiver(), id)) {
-                loop.after(route.groupWait(), () -> dispatcher.revive(Set.of(group), List.of()));
+                dispatcher.flushEarly(group, loop.now().plus(route.groupWait()));
             }
         }
     }
@@ -666,6 +665,7 @@ public final class AlertPipeline {
                         views,
                         dispatcher,
                         notifications,
+                        delivery,
                         escalations,
                         receipts,
                         silences,
@@ -716,7 +716,7 @@ public final class AlertPipeline {
 
         @Override
         public Map<String, Set<Alert>> failedPages() {
-            return notifications.unwrap(PagingState.class).failedPages();
+            return delivery.failedPages();
         }
 
         @Override

@@ -21,6 +21,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
+import tocsin.notify.internal.DeliveryControl;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
 import tocsin.oncall.internal.Deliveries;
@@ -60,6 +61,7 @@ final class Explainer {
             Views views,
             Dispatcher dispatcher,
             Notifications notifications,
+            DeliveryControl delivery,
             Escalations escalations,
             Receipts receipts,
             Silences silences,
@@ -166,7 +168,7 @@ final class Explainer {
     }
 
     private StepPages steps() {
-        return sources.escalations().unwrap(StepPages.class);
+        return sources.delivery().steps();
     }
 
     private Optional<Instant> start(Membership group) {

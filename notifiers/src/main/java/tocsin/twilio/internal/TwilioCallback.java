@@ -11,7 +11,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.outbox.Place;
-import tocsin.receipt.internal.FollowUp;
+import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.receipt.internal.Replies;
 
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class TwilioCallback {
         var found = new HashMap<Place, Twilio>();
         for (Receiver receiver : receivers) {
             for (Integration each : receiver.integrations()) {
-                if (each.notifier().unwrap(FollowUp.class).orElse(null) instanceof Twilio twilio
+                if (IntegrationFollowUp.of(each).orElse(null) instanceof Twilio twilio
                         && twilio.callback().isPresent()) {
                     found.put(new Place(receiver.name(), each.name(), each.index()), twilio);
                 }

@@ -40,6 +40,7 @@ import java.util.function.Consumer;
 public final class VirtualPipeline {
     private final VirtualLoop loop;
     private final AlertPipeline pipeline;
+    private final OnCallHost onCallHost;
 
     private int silences;
 
@@ -73,13 +74,14 @@ public final class VirtualPipeline {
                         PipelineSettings.defaults(),
                         simulated,
                         new PrometheusRegistry());
+        this.onCallHost = pipeline.unwrap(OnCallHost.class);
         pipeline.open();
     }
 
     /// Adds escalation steps and schedules.
     public void use(OnCallConfig onCall, List<ShiftOverride> overrides) {
-        pipeline.unwrap(OnCallHost.class).rosters().restore(overrides);
-        pipeline.unwrap(OnCallHost.class).use(onCall);
+        onCallHost.rosters().restore(overrides);
+        onCallHost.use(onCall);
         pipeline.use(pipeline.config());
     }
 
@@ -110,6 +112,11 @@ public final class VirtualPipeline {
                     pages.accept(integration.name(), about);
                     return new Delivery.Delivered(Map.of(), "");
                 });
+    }
+
+    /// Its schedules, steps and notices.
+    public OnCallHost onCallHost() {
+        return onCallHost;
     }
 
     /// The pipeline itself.

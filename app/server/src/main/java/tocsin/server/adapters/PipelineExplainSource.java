@@ -9,7 +9,6 @@ import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
@@ -99,7 +98,7 @@ public record PipelineExplainSource(
                         new RunningConfig(
                                 pipeline.config(),
                                 part.reach(),
-                                pipeline.unwrap(OnCallHost.class).rosters().all(),
+                                part.onCallHost().rosters().all(),
                                 pipeline.silences().all(),
                                 fragments,
                                 scope)));

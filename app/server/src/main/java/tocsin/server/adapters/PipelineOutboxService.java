@@ -27,6 +27,7 @@ import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
+import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.server.api.scopes.TeamRouting;
@@ -166,9 +167,7 @@ public final class PipelineOutboxService implements OutboxService {
         long start = System.nanoTime();
         Delivery delivery = integration.notifier().send(TestMessage.firing(receiver, now));
         Optional<FollowUp> followUp =
-                integration
-                        .notifier()
-                        .unwrap(FollowUp.class)
+                IntegrationFollowUp.of(integration)
                         .filter(found -> !(found instanceof FollowUp.Alarm));
         if (followUp.isPresent() && delivery instanceof Delivery.Delivered accepted) {
             delivery = outcome(followUp.get(), accepted);

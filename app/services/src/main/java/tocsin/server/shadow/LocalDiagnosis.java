@@ -2,7 +2,7 @@ package tocsin.server.shadow;
 
 import tocsin.labels.Labels;
 import tocsin.notify.Integration;
-import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;
@@ -14,7 +14,7 @@ import java.util.StringJoiner;
 
 /// Finds what keeps Tocsin from sending a notification that Alertmanager sent. Runs on the
 /// pipeline's loop.
-record LocalDiagnosis(AlertPipeline pipeline, GroupNotification copy, Instant now) {
+record LocalDiagnosis(AlertPipeline pipeline, Reach reach, GroupNotification copy, Instant now) {
     private static final int MAX_ALERTS = 1_000;
 
     String find() {
@@ -32,7 +32,7 @@ record LocalDiagnosis(AlertPipeline pipeline, GroupNotification copy, Instant no
     private Optional<String> receiverProblem() {
         if (integrations().isEmpty()) {
             return Optional.of(
-                    pipeline.unwrap(OnCallHost.class).reach().escalates(copy.receiver())
+                    reach.escalates(copy.receiver())
                             ? "In Tocsin, this receiver notifies others through its escalations"
                             : "Tocsin has no integration for this receiver");
         }

@@ -13,6 +13,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.replica.ReplicatedMap;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /// Replaces every notifier with one that only records. The rest of the pipeline runs unchanged, so
 /// its notification log is current when shadow mode ends. Methods block; do not call them on the
@@ -36,6 +38,7 @@ public final class ShadowMode implements AutoCloseable {
 
     private final EventLoop loop;
     private final AlertPipeline pipeline;
+    private final Supplier<Reach> reach;
     private final BiConsumer<LogKey, GroupNotification> sentByAlertmanager;
     private final MemberModes modes;
     private final ObservationLog log;
@@ -50,12 +53,14 @@ public final class ShadowMode implements AutoCloseable {
             AlertmanagerClient client,
             EventLoop loop,
             AlertPipeline pipeline,
+            Supplier<Reach> reach,
             MemberModes modes,
             ReplicatedMap<String, Observation> observations,
             BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
             PrometheusRegistry registry) {
         this.loop = loop;
         this.pipeline = pipeline;
+        this.reach = reach;
         this.modes = modes;
         this.sentByAlertmanager = sentByAlertmanager;
         log = new ObservationLog(observations, registry);
@@ -159,7 +164,7 @@ public final class ShadowMode implements AutoCloseable {
     }
 
     private CompletionStage<Void> receiveOnLoop(GroupNotification copy) {
-        var local = new LocalDiagnosis(pipeline, copy, loop.now());
+        var local = new LocalDiagnosis(pipeline, reach.get(), copy, loop.now());
         // A paging peer also calls the webhook, which proves nothing about its other integrations.
         if (copy.truncated() == 0 && !modes.isStandby()) {
             local.integrations()

@@ -6,6 +6,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.promql.eval.Result;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
@@ -48,7 +49,7 @@ final class SimulatedNotifier implements Notifier, FollowUp {
             Consumer<VirtualPipeline.Page> delivered) {
         List<FollowUp> reporting =
                 receiver.integrations().stream()
-                        .flatMap(each -> each.notifier().unwrap(FollowUp.class).stream())
+                        .flatMap(each -> IntegrationFollowUp.of(each).stream())
                         .filter(each -> !(each instanceof Alarm))
                         .toList();
         this.phone =

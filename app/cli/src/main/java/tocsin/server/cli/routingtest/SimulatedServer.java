@@ -8,7 +8,6 @@ import tocsin.config.internal.Sources;
 import tocsin.duration.DurationText;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.internal.AttributedSeries;
@@ -74,8 +73,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
         virtual.use(files.onCall(), List.of());
         this.pipeline = virtual.pipeline();
         this.onCall =
-                new SimulatedOnCall(
-                        test, scenario, files.onCall(), pipeline.unwrap(OnCallHost.class), loop);
+                new SimulatedOnCall(test, scenario, files.onCall(), virtual.onCallHost(), loop);
         pipeline.onArrival(onCall::arrived);
         this.routing = new RoutingTest(test, loop, virtual, pages);
         var silences =

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Connects the import of Alertmanager's files, and shadow mode, to the pipeline.
 final class MigrationPart {
@@ -40,6 +42,7 @@ final class MigrationPart {
             Optional<AlertmanagerImport> files,
             EventLoop loop,
             AlertPipeline pipeline,
+            Supplier<Reach> reach,
             MeshPart mesh,
             MemberModes modes,
             Environment environment)
@@ -60,6 +63,7 @@ final class MigrationPart {
                             environment.outputs().shadowedAlertmanager(),
                             loop,
                             pipeline,
+                            reach,
                             modes,
                             observations,
                             (key, copy) -> imported.add(key, copy.firing(), copy.resolved()),

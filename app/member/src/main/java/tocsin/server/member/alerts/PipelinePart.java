@@ -48,6 +48,8 @@ public final class PipelinePart {
     private final RejectionRecorder rejectedAlerts;
     private final EventLoop loop;
     private final AlertPipeline pipeline;
+    private final OnCallHost onCallHost;
+    private final Replies replies;
     private final MigrationPart migration;
     private volatile AlertmanagerFile.Read config;
 
@@ -83,10 +85,21 @@ public final class PipelinePart {
                                 new AlertPipeline(
                                         parts, settings.pipeline(), first, environment.registry()))
                         .join();
+        onCallHost = pipeline.unwrap(OnCallHost.class);
+        replies = pipeline.unwrap(Replies.class);
         loop.surely(() -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
         environment.opened("notifications", () -> leave(mesh, environment));
         outputs.attach(loop, pipeline);
-        migration = new MigrationPart(settings, files, loop, pipeline, mesh, modes, environment);
+        migration =
+                new MigrationPart(
+                        settings,
+                        files,
+                        loop,
+                        pipeline,
+                        onCallHost::reach,
+                        mesh,
+                        modes,
+                        environment);
     }
 
     /// Recovers the pipeline's state. It sends nothing until it is started.
@@ -153,12 +166,12 @@ public final class PipelinePart {
 
     /// The pipeline's schedules, steps and notices.
     public OnCallHost onCallHost() {
-        return pipeline.unwrap(OnCallHost.class);
+        return onCallHost;
     }
 
     /// Takes replies to calls and messages, on the loop.
     public Replies replies() {
-        return pipeline.unwrap(Replies.class);
+        return replies;
     }
 
     /// Whom the receivers reach.

@@ -1,0 +1,25 @@
+package tocsin.notify.internal;
+
+import tocsin.alert.Alert;
+import tocsin.oncall.internal.StepPages;
+/// What the rest of the pipeline needs of delivery, beyond the methods of `Notifications`. Confined
+// to the pipeline's loop.
+import tocsin.receipt.internal.Replies;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+public interface DeliveryControl {
+    /// The pages of escalations.
+    StepPages steps();
+
+    /// Stores the receipts of requests from now on, and follows them up.
+    void follow(Replies replies, Predicate<Alert> isSilenced);
+
+    /// Stops the steps of the alerts that are silenced.
+    void stopSilenced(Predicate<Alert> isSilenced);
+
+    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+    Map<String, Set<Alert>> failedPages();
+}
