@@ -10,7 +10,6 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
@@ -60,14 +59,12 @@ final class DeliveryEventRecorder {
         this.metrics = metrics;
     }
 
-    /// @param shadow whether the integration only records notifications
     void stepped(
             LogKey key,
             DeliveryEvent event,
             DeliveryMachine.Step step,
             Plan plan,
-            PendingFlush lead,
-            boolean shadow) {
+            DeliveryRunner runner) {
         int attempts = step.state().retry().attempts();
         metrics.overflowed(plan.selection().overflow());
         if (event instanceof DeliveryEvent.Recorded(WriteResult.Failed(String error))) {
@@ -87,8 +84,9 @@ final class DeliveryEventRecorder {
             switch (effect) {
                 case Effect.Enqueue _ -> started(key);
                 case Effect.Send send -> sending(key, send, attempts);
-                case Effect.WriteLog write -> delivered(key, write, lead, shadow);
-                case Effect.PersistFailure failure -> failed(key, failure, attempts, shadow);
+                case Effect.WriteLog write -> delivered(key, write, runner);
+                case Effect.PersistFailure failure ->
+                        failed(key, failure, attempts, runner.recordsOnly());
                 case Effect.Skip(var skip) -> skipped(key, skip, attempts);
                 default -> {}
             }
@@ -156,17 +154,19 @@ final class DeliveryEventRecorder {
         history.add(event(Event.Kind.CLAIMED, key, send.plan().selection(), detail));
     }
 
-    private void delivered(LogKey key, Effect.WriteLog write, PendingFlush lead, boolean shadow) {
+    private void delivered(LogKey key, Effect.WriteLog write, DeliveryRunner runner) {
         started(key);
         reported.remove(key);
         Selection sent = write.plan().selection();
         String escalation =
-                lead.role() instanceof DeliveryTarget.Escalation(var cause) ? cause : "";
+                runner.pending().lead().role() instanceof DeliveryTarget.Escalation(var cause)
+                        ? cause
+                        : "";
         var detail =
                 new Detail.Sent(
                         write.result().reply(),
-                        shadow,
-                        KeptAlerts.in(write.result().receiverData()),
+                        runner.recordsOnly(),
+                        runner.kept(),
                         escalation,
                         String.join(" and ", sent.despite()),
                         sent.late().size());

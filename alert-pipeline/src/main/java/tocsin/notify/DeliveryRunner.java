@@ -19,6 +19,7 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.Effect;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.internal.SendDetails;
 import tocsin.notify.lease.LeaseResult;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
@@ -60,6 +61,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private Sender.@Nullable SharedPermit permit;
     private @Nullable String renderedTarget;
     private Set<Fingerprint> leased = Set.of();
+    private Optional<KeptAlerts> kept = Optional.empty();
 
     /// The notification log when the request in flight started. Entries that peers write meanwhile
     /// are kept beside this member's.
@@ -111,6 +113,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     PendingNotification pending() {
         return pending;
+    }
+
+    /// Which alerts the payload of the delivery that is being recorded had, if it left some out.
+    Optional<KeptAlerts> kept() {
+        return kept;
     }
 
     boolean recordsOnly() {
@@ -277,7 +284,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                                 pending.urgency(send.selection(), integration),
                                 target(),
                                 () -> integration,
-                                result -> post(event(result))));
+                                this::answered));
+    }
+
+    private void answered(Delivery result, SendDetails details) {
+        kept = details.kept();
+        post(event(result));
     }
 
     /// Route labels and targets are rendered on the loop, so their templates may do little more
@@ -335,13 +347,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
         Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
+        kept = Optional.empty();
         logAtSend = null;
-        store.recordDelivery(
-                        key,
-                        replaced,
-                        sent,
-                        KeptAlerts.removeFrom(result.receiverData()),
-                        pending.repeatInterval())
+        store.recordDelivery(key, replaced, sent, result.receiverData(), pending.repeatInterval())
                 .thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
     }
 

@@ -643,7 +643,7 @@ public final class Notifications {
                 DeliveryMachine.Step step,
                 Plan plan) {
             DeliveryRunner runner = runner(key).orElseThrow();
-            recorder.stepped(key, event, step, plan, runner.pending().lead(), runner.recordsOnly());
+            recorder.stepped(key, event, step, plan, runner);
             listeners.forEach(listener -> listener.stepped(key, before, event, step, plan));
         }
 

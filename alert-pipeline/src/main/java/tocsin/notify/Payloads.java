@@ -8,7 +8,6 @@ import tocsin.nflog.LogKey;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SendReason;
-import tocsin.receipt.internal.Urgency;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -82,19 +81,6 @@ final class Payloads {
                 now,
                 Map.of(),
                 sha256(String.join("", keys)));
-    }
-
-    static Notification withUrgency(Notification plain, Map<Fingerprint, Urgency> urgency) {
-        return new Notification(
-                plain.groupKey(),
-                plain.receiver(),
-                plain.groupLabels(),
-                plain.routeLabels(),
-                plain.alerts(),
-                plain.reason(),
-                plain.now(),
-                Urgency.addTo(plain.receiverData(), urgency),
-                plain.idempotencyKey());
     }
 
     /// Uses only replicated values, so that all members and all retries agree. Start times

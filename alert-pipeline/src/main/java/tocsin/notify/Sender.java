@@ -3,10 +3,10 @@ package tocsin.notify;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
+import tocsin.notify.internal.SendDetails;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -60,7 +61,7 @@ record Sender(
             Map<Fingerprint, Urgency> urgency,
             Optional<String> target,
             Supplier<Integration> current,
-            Consumer<Delivery> done) {}
+            BiConsumer<Delivery, SendDetails> done) {}
 
     /// A permit for the deliveries of one request, of which a digest has several. Each of them
     /// either joins or withdraws. The permit is then returned exactly once.
@@ -106,20 +107,28 @@ record Sender(
         Integration integration = request.parts.getFirst().current().get();
         Instant now = loop.now();
         long start = loop.monotonicNanos();
+        SendDetails details = details(parts);
         Consumer<Delivery> finish =
                 result ->
-                        mailbox.execute(() ->
-                                finish(
-                                        request,
-                                        integration,
-                                        withoutDeferred(
-                                                request,
-                                                integration,
-                                                withoutTicket(request, result, now)),
-                                        Duration.ofNanos(loop.monotonicNanos() - start)));
+                        mailbox.execute(() -> {
+                            details.ticket()
+                                    .ifPresent(ticket ->
+                                            tickets.accepted(
+                                                    request.destination.place(),
+                                                    ticket,
+                                                    notifications(parts),
+                                                    now));
+                            var took = Duration.ofNanos(loop.monotonicNanos() - start);
+                            finish(
+                                    request,
+                                    integration,
+                                    withoutDeferred(request, integration, result),
+                                    details,
+                                    took);
+                        });
         try {
             threads.execute(() -> {
-                Delivery result = call(integration.notifier(), parts, now);
+                Delivery result = call(integration.notifier(), parts, details, now);
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
@@ -155,34 +164,25 @@ record Sender(
             return;
         }
         Integration integration = target.get().integration();
-        var part = new Part(notification, Map.of(), Optional.empty(), () -> integration, done);
+        var part =
+                new Part(notification, Map.of(), Optional.empty(), () -> integration, (_, _) -> {});
         try {
             threads.execute(() ->
-                    finish.accept(call(integration.notifier(), List.of(part), notification.now())));
+                    finish.accept(
+                            call(
+                                    integration.notifier(),
+                                    List.of(part),
+                                    new SendDetails(),
+                                    notification.now())));
         } catch (RejectedExecutionException _) {
             finish.accept(TOO_MANY_SENDS);
         }
     }
 
-    private Delivery withoutTicket(SharedPermit request, Delivery result, Instant at) {
-        if (!(result instanceof Delivery.Delivered(var data, String reply))) {
-            return result;
-        }
-        Optional<Ticket> ticket = Ticket.in(data);
-        if (ticket.isEmpty()) {
-            return result;
-        }
-        tickets.accepted(
-                request.destination.place(),
-                ticket.get(),
-                request.parts.stream().map(Part::notification).toList(),
-                at);
-        return new Delivery.Delivered(Map.of(), reply);
-    }
-
-    private static Delivery call(Notifier notifier, List<Part> parts, Instant now) {
+    private static Delivery call(
+            Notifier notifier, List<Part> parts, SendDetails details, Instant now) {
         try {
-            return notifier.send(payload(parts, now));
+            return details.during(() -> notifier.send(payload(parts, now)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.TryLater(
@@ -193,15 +193,21 @@ record Sender(
     }
 
     private static Notification payload(List<Part> parts, Instant now) {
-        Notification whole =
-                parts.size() == 1
-                        ? parts.getFirst().notification()
-                        : Payloads.digest(parts.stream().map(Part::notification).toList(), now);
+        return parts.size() == 1
+                ? parts.getFirst().notification()
+                : Payloads.digest(notifications(parts), now);
+    }
+
+    private static List<Notification> notifications(List<Part> parts) {
+        return parts.stream().map(Part::notification).toList();
+    }
+
+    private static SendDetails details(List<Part> parts) {
         var urgency = new HashMap<Fingerprint, Urgency>();
         for (Part part : parts) {
             part.urgency().forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
         }
-        return urgency.isEmpty() ? whole : Payloads.withUrgency(whole, urgency);
+        return new SendDetails(urgency, List.of());
     }
 
     /// The result of an attempt that threw. Without one, it would hold its permit and lease
@@ -212,7 +218,12 @@ record Sender(
                 Delivery.Reason.OTHER, "internal error: " + cause.getClass().getSimpleName());
     }
 
-    private void finish(SharedPermit request, Integration used, Delivery response, Duration took) {
+    private void finish(
+            SharedPermit request,
+            Integration used,
+            Delivery response,
+            SendDetails details,
+            Duration took) {
         List<Part> parts = request.parts;
         Place place = request.destination.place();
         Part first = parts.getFirst();
@@ -222,20 +233,16 @@ record Sender(
                         : ofReplacedDestination(response);
         metrics.attempted(
                 used.name(), place.receiver(), took, result instanceof Delivery.Delivered);
-        if (parts.size() > 1 && result instanceof Delivery.Delivered(var data, String reply)) {
+        if (parts.size() > 1 && result instanceof Delivery.Delivered(_, String reply)) {
             outboxMetrics.digested(place, parts.size());
-            Optional<KeptAlerts> kept = KeptAlerts.in(data);
+
             for (Part part : parts) {
                 // A group's next notification continues its own thread, not the digest's.
                 Map<String, String> own = part.notification().receiverData();
-                part.done()
-                        .accept(
-                                new Delivery.Delivered(
-                                        kept.map(alerts -> alerts.addTo(own)).orElse(own),
-                                        "in a digest: " + reply));
+                part.done().accept(new Delivery.Delivered(own, "in a digest: " + reply), details);
             }
         } else {
-            parts.forEach(part -> part.done().accept(result));
+            parts.forEach(part -> part.done().accept(result, details));
         }
         request.destination.attempted(
                 request.permit, first.target(), result, took, used.notifier().recordsOnly());

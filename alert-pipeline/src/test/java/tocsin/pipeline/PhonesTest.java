@@ -14,6 +14,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.SendDetails;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Person;
@@ -59,6 +60,7 @@ final class PhonesTest {
     private Optional<Duration> every = Optional.empty();
     private FollowUp.Result outcome = REACHED;
     private Consumer<Member> load = _ -> {};
+    private SendDetails lastDetails;
     private int failures;
     private boolean sendResolved;
 
@@ -132,8 +134,9 @@ final class PhonesTest {
                                                         .toSeconds(),
                                                 name,
                                                 notification.alerts().size()));
-                        return new Delivery.Delivered(
-                                new Ticket(id, "reply-" + id).data(), "queued");
+                        lastDetails = SendDetails.current();
+                        lastDetails.setTicket(new Ticket(id, "reply-" + id));
+                        return new Delivery.Delivered(Map.of(), "queued");
                     }
 
                     @Override
@@ -511,7 +514,7 @@ final class PhonesTest {
     }
 
     private Urgency lastUrgency(Alert alert) {
-        return Urgency.in(accepted.getLast().receiverData(), alert.fingerprint());
+        return lastDetails.urgency(alert);
     }
 
     @ParameterizedTest

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import tocsin.alert.Alert;
 import tocsin.history.internal.detail.KeptAlerts;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 import tocsin.template.TemplateData;
 
 import java.io.ByteArrayOutputStream;
@@ -48,16 +50,13 @@ public final class WebhookBody {
         this.truncated = all - kept;
     }
 
-    /// Adds to a successful result which alerts the payload had, if it left some out.
+    /// Reports which alerts a delivered payload had, if it left some out, and returns the result.
     public Delivery noted(Delivery result) {
-        return truncated > 0 && result instanceof Delivery.Delivered(var data, String reply)
-                ? new Delivery.Delivered(
-                        KeptAlerts.of(
-                                        alerts.stream().map(Alert::fingerprint).toList(),
-                                        alerts.size() + truncated)
-                                .addTo(data),
-                        reply)
-                : result;
+        if (truncated > 0 && result instanceof Delivery.Delivered) {
+            List<Fingerprint> kept = alerts.stream().map(Alert::fingerprint).toList();
+            SendDetails.current().setKept(KeptAlerts.of(kept, kept.size() + truncated));
+        }
+        return result;
     }
 
     /// The notification with only the alerts that the payload includes.

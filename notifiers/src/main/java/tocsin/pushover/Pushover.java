@@ -22,10 +22,10 @@ import tocsin.integration.WordingException;
 import tocsin.integration.internal.FollowUps;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Ticket;
-import tocsin.receipt.internal.Urgency;
 
 import java.io.IOException;
 import java.net.URI;
@@ -180,12 +180,13 @@ record Pushover(
                     "status 429: the messages of this month are used up");
         }
         String receipt = Json.text(body, "receipt");
-        return response.isSuccess()
-                        && receipt.matches("\\w{1,64}")
-                        && !token.reveal().contains("{{")
-                ? new Delivery.Delivered(
-                        new Ticket(receipt, "").data(), "status " + response.status())
-                : Answers.judge(response);
+        if (!response.isSuccess()
+                || !receipt.matches("\\w{1,64}")
+                || token.reveal().contains("{{")) {
+            return Answers.judge(response);
+        }
+        SendDetails.current().setTicket(new Ticket(receipt, ""));
+        return new Delivery.Delivered(Map.of(), "status " + response.status());
     }
 
     /// Leaves a minute to learn of a late acknowledgement.
@@ -280,8 +281,7 @@ record Pushover(
     private static boolean wakes(Notification notification) {
         return notification.alerts().stream()
                 .filter(alert -> !alert.isResolved(notification.now()))
-                .anyMatch(alert ->
-                        Urgency.in(notification.receiverData(), alert.fingerprint()).wakes());
+                .anyMatch(alert -> SendDetails.current().urgency(alert).wakes());
     }
 
     private String priority(Notification notification, Renderer render) {

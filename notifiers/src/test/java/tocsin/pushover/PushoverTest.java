@@ -12,6 +12,7 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
@@ -66,10 +67,13 @@ final class PushoverTest {
     void theReceiptIsKeptUnlessTheTokenIsATemplate(String token, boolean kept)
             throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"status\":1,\"receipt\":\"r1\"}"))) {
-            assertThat(at(sink, token).send(Fixtures.notification(Fixtures.firing("a"))))
-                    .isEqualTo(
-                            new Delivery.Delivered(
-                                    kept ? new Ticket("r1", "").data() : Map.of(), "status 200"));
+            var details = new SendDetails();
+            assertThat(
+                            details.during(() ->
+                                    at(sink, token)
+                                            .send(Fixtures.notification(Fixtures.firing("a")))))
+                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 200"));
+            assertThat(details.ticket().orElse(null)).isEqualTo(kept ? new Ticket("r1", "") : null);
             assertThat(sink.request().target()).startsWith("/1/messages.json?");
         }
     }
@@ -154,18 +158,17 @@ final class PushoverTest {
             Urgency urgency, String configured, int priority) throws Exception {
         try (var sink = new Sink(Sink.json(200, "{}"))) {
             var alert = Fixtures.firing("a");
-            Fixtures.read(
+            var notifier =
+                    Fixtures.read(
                             new PushoverKind(),
                             Fixtures.withTemplates(),
                             "{api_url: '%s', user_key: u, token: t, %s}"
                                     .formatted(
                                             sink.url(),
-                                            configured == null ? "" : "priority: " + configured))
-                    .send(
-                            Fixtures.notification(
-                                    Urgency.addTo(Map.of(), Map.of(alert.fingerprint(), urgency)),
-                                    alert,
-                                    Fixtures.resolved("b")));
+                                            configured == null ? "" : "priority: " + configured));
+            new SendDetails(Map.of(alert.fingerprint(), urgency), List.of())
+                    .during(() ->
+                            notifier.send(Fixtures.notification(alert, Fixtures.resolved("b"))));
             assertThat(sink.request().target()).contains("&priority=" + priority + "&");
         }
     }

@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.integration.TextLimit;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.Urgency;
 
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class DefaultText {
     }
 
     private Urgency urgency(Alert alert) {
-        return Urgency.in(notification.receiverData(), alert.fingerprint());
+        return SendDetails.current().urgency(alert);
     }
 
     /// The notification for [#TEMPLATE].

@@ -13,6 +13,7 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.internal.FollowUps;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Ticket;
@@ -90,9 +91,11 @@ record Twilio(
                         ? ""
                         : mode == Mode.CALL ? id : TwilioCallback.replyKey(to, code);
         // A retry would ring again, so a response without an ID counts as accepted.
-        return id.matches("\\w{1,64}")
-                ? new Delivery.Delivered(new Ticket(id, replyKey).data(), "queued as " + id)
-                : Answers.judge(response);
+        if (!id.matches("\\w{1,64}")) {
+            return Answers.judge(response);
+        }
+        SendDetails.current().setTicket(new Ticket(id, replyKey));
+        return new Delivery.Delivered(Map.of(), "queued as " + id);
     }
 
     private String words(Notification notification, TextLimit limit, Renderer render) {

@@ -16,6 +16,7 @@ import tocsin.integration.Fixtures;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
@@ -48,17 +49,18 @@ final class TwilioTest {
     @Test
     void aCallSpeaksItsAlerts() throws Exception {
         try (var sink = new Sink(QUEUED)) {
+            var details = new SendDetails();
             Delivery result =
-                    notifier(sink, "")
-                            .send(
-                                    Fixtures.notification(
-                                            Fixtures.firing("<a&\u0001b>"),
-                                            Fixtures.firing("c"),
-                                            Fixtures.resolved("d")));
+                    details.during(() ->
+                            notifier(sink, "")
+                                    .send(
+                                            Fixtures.notification(
+                                                    Fixtures.firing("<a&\u0001b>"),
+                                                    Fixtures.firing("c"),
+                                                    Fixtures.resolved("d"))));
 
-            assertThat(result)
-                    .isEqualTo(
-                            new Delivery.Delivered(new Ticket("CA1", "").data(), "queued as CA1"));
+            assertThat(result).isEqualTo(new Delivery.Delivered(Map.of(), "queued as CA1"));
+            assertThat(details.ticket()).contains(new Ticket("CA1", ""));
             assertThat(sink.request().target()).isEqualTo("/2010-04-01/Accounts/AC1/Calls.json");
             assertThat(sink.request().header("Authorization")).isEqualTo("Basic QUMxOnNlY3JldA==");
             assertThat(form(sink))
@@ -210,16 +212,16 @@ final class TwilioTest {
                 Stream.of("Acked", "Old", "A", "B", "C", "D", "E", "F")
                         .map(TwilioTest::named)
                         .toArray(Alert[]::new);
-        var data =
-                Urgency.addTo(
-                        Map.of(),
+        var details =
+                new SendDetails(
                         Map.of(
                                 alerts[0].fingerprint(),
                                 Urgency.ACKNOWLEDGED,
                                 alerts[1].fingerprint(),
-                                Urgency.UNANSWERED));
+                                Urgency.UNANSWERED),
+                        List.of());
         try (var sink = new Sink(QUEUED)) {
-            notifier(sink, "mode: sms").send(Fixtures.notification(data, alerts));
+            details.during(() -> notifier(sink, "mode: sms").send(Fixtures.notification(alerts)));
             assertThat(form(sink))
                     .startsWith(
                             "Body=Firing: A. 8 alerts in all. The first is on instance db1. Also:"

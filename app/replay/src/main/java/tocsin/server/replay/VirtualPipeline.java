@@ -14,6 +14,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.SendDetails;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.ShiftOverride;
@@ -47,7 +48,13 @@ public final class VirtualPipeline {
     /// A captured notification.
     ///
     /// @param integration its type, such as `pagerduty`
-    public record Page(Instant at, String integration, Notification notification) {}
+    public record Page(
+            Instant at, String integration, Notification notification, SendDetails details) {
+        /// Captures the request that this thread is making.
+        public Page(Instant at, String integration, Notification notification) {
+            this(at, integration, notification, SendDetails.current());
+        }
+    }
 
     /// Opens a pipeline with the configured integrations.
     ///

@@ -19,6 +19,7 @@ import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.SendDetails;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
@@ -165,12 +166,15 @@ public final class PipelineOutboxService implements OutboxService {
             throws InterruptedException {
         Instant now = Instant.now();
         long start = System.nanoTime();
-        Delivery delivery = integration.notifier().send(TestMessage.firing(receiver, now));
+        var details = new SendDetails();
+        Delivery delivery =
+                details.during(
+                        () -> integration.notifier().send(TestMessage.firing(receiver, now)));
         Optional<FollowUp> followUp =
                 IntegrationFollowUp.of(integration)
                         .filter(found -> !(found instanceof FollowUp.Alarm));
         if (followUp.isPresent() && delivery instanceof Delivery.Delivered accepted) {
-            delivery = outcome(followUp.get(), accepted);
+            delivery = outcome(followUp.get(), details.ticket(), accepted);
         }
         var took = Duration.ofNanos(System.nanoTime() - start);
         if (delivery instanceof Delivery.Delivered(Map<String, String> data, String _)
@@ -183,9 +187,10 @@ public final class PipelineOutboxService implements OutboxService {
     }
 
     /// Waits for the outcome of a call or an SMS.
-    private static Delivery outcome(FollowUp followUp, Delivery.Delivered accepted)
+    private static Delivery outcome(
+            FollowUp followUp, Optional<Ticket> ticket, Delivery.Delivered accepted)
             throws InterruptedException {
-        Optional<Ticket> ticket = Ticket.in(accepted.receiverData());
+
         if (ticket.isEmpty()) {
             return accepted;
         }

@@ -4,7 +4,6 @@ import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
-import tocsin.receipt.internal.Urgency;
 import tocsin.server.cli.routingtest.Scenario.ExpectedPage;
 import tocsin.server.cli.routingtest.Scenario.PagingCheck;
 import tocsin.server.replay.VirtualPipeline;
@@ -84,8 +83,7 @@ record PageMatch(Instant start, PagingCheck check, Map<String, String> people) {
         List<String> alerts =
                 sent.alerts().stream()
                         .filter(alert -> !alert.isResolved(sent.now()))
-                        .filter(alert ->
-                                Urgency.in(sent.receiverData(), alert.fingerprint()).wakes())
+                        .filter(alert -> page.details().urgency(alert).wakes())
                         .map(Alert::labels)
                         .filter(labels -> RoutingTest.contains(labels, check.labels()))
                         .map(labels -> labels.find(Labels.ALERT_NAME).orElseGet(labels::toString))

@@ -6,6 +6,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.SendDetails;
 import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.promql.eval.Result;
 import tocsin.receipt.internal.FollowUp;
@@ -93,9 +94,9 @@ final class SimulatedNotifier implements Notifier, FollowUp {
     }
 
     private Delivery queue(Duration delay, Receipt.State outcome) {
-        var ticket = new Ticket(String.valueOf(queued.size()), "");
+        SendDetails.current().setTicket(new Ticket(String.valueOf(queued.size()), ""));
         queued.add(new Queued(loop.now().plus(delay), outcome));
-        return new Delivery.Delivered(ticket.data(), "");
+        return new Delivery.Delivered(Map.of(), "");
     }
 
     @Override
