@@ -53,7 +53,7 @@ record Alarms(DeliveryStore store, TargetResolver targets, Peers peers, Predicat
                             .flatMap(alert -> targets.routes(alert, key).stream())
                             .findFirst()
                             .ifPresent(route ->
-                                    store.recordResolvedInDoubt(
+                                    store.recordUnsent(
                                             key,
                                             resolved.stream()
                                                     .map(Alert::fingerprint)

@@ -29,6 +29,7 @@ import tocsin.outbox.OutboxLimits;
 import tocsin.outbox.Terms;
 import tocsin.outbox.internal.DestinationQueue;
 import tocsin.outbox.internal.QueuedDelivery;
+import tocsin.replica.WriteResult;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,7 @@ import java.util.function.Supplier;
 final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private static final long RENDER_STEPS = 20_000;
     private static final long RENDER_STEPS_PER_ALERT = 100;
+    private static final Plan NOTHING = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
 
     private final LogKey key;
     private final PendingNotification pending;
@@ -57,11 +59,16 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private final Map<Effect.Timer, EventLoop.Timer> timers = new EnumMap<>(Effect.Timer.class);
     private Integration integration;
     private DeliveryState state;
-    private Plan plan = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
+    private Plan plan = NOTHING;
     private Sender.@Nullable SharedPermit permit;
     private @Nullable String renderedTarget;
     private Set<Fingerprint> leased = Set.of();
-    private Optional<KeptAlerts> kept = Optional.empty();
+
+    /// Present while the plan is for the deferred recipients of a delivered mail.
+    private Optional<DeferredPlan> deferred = Optional.empty();
+
+    /// The accepted request that is about to be recorded.
+    private Optional<Request> accepted = Optional.empty();
 
     /// The notification log when the request in flight started. Entries that peers write meanwhile
     /// are kept beside this member's.
@@ -72,6 +79,10 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     private boolean removed;
     private boolean closed;
+
+    /// @param retried present if it went only to deferred recipients
+    private record Request(
+            Notification notification, Optional<DeferredPlan> retried, SendDetails details) {}
 
     /// The registry of runners.
     interface Owner extends DeliveryListener {
@@ -117,7 +128,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     /// Which alerts the payload of the delivery that is being recorded had, if it left some out.
     Optional<KeptAlerts> kept() {
-        return kept;
+        return accepted.flatMap(request -> request.details().kept());
+    }
+
+    /// Whether only deferred recipients wait, so that the notification counts as delivered.
+    boolean isDeferred() {
+        return deferred.isPresent();
     }
 
     boolean recordsOnly() {
@@ -141,10 +157,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             return;
         }
         if (!(event instanceof DeliveryEvent.Delivered)) {
-            plan =
-                    removed
-                            ? new Plan.Skip(plan.selection(), new SkipReason.IntegrationRemoved())
-                            : pending.replan(integration);
+            replan();
         }
         renderedTarget = null;
         Instant now = store.loop().now();
@@ -165,6 +178,35 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             queue.remove(this);
             owner.teamRates().remove(this);
             owner.closed(key);
+        }
+    }
+
+    /// Deferred recipients are retried only while the group has nothing newer, and never delay
+    /// that.
+    private void replan() {
+        boolean wasDeferred = isDeferred();
+        deferred = Optional.empty();
+        if (removed) {
+            plan = new Plan.Skip(plan.selection(), new SkipReason.IntegrationRemoved());
+            return;
+        }
+        plan = pending.isAnswered() ? NOTHING : pending.replan(integration);
+        if (plan instanceof Plan.Skip skip) {
+            pending.planDeferred().ifPresent(next -> useDeferred(next, skip));
+        } else if (wasDeferred) {
+            post(new DeliveryEvent.ManualRetry());
+        }
+    }
+
+    private void useDeferred(DeferredPlan next, Plan.Skip skip) {
+        next.abandoned()
+                .ifPresent(cause -> store.giveUp(key, next, cause, pending.repeatInterval()));
+        if (next.sends()) {
+            store.recordSkip(key, skip, pending.repeatInterval());
+            pending.answer();
+            cancel(Effect.Timer.FALLBACK);
+            deferred = Optional.of(next);
+            plan = next.plan();
         }
     }
 
@@ -206,7 +248,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     /// A retry is no further notification, so it passes the team's limit.
     private void admit() {
-        if (admitted || state.retry().attempts() > 0) {
+        if (admitted || isDeferred() || state.retry().attempts() > 0) {
             enqueue();
         } else {
             owner.teamRates().admit(this, plan.selection().alerts(), this::enqueue);
@@ -256,9 +298,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private void release(Optional<Selection> inDoubt) {
         logAtSend = null;
         inDoubt.filter(_ -> integration.sendResolved())
-                .ifPresent(sent ->
-                        store.recordResolvedInDoubt(
-                                key, sent.resolved(), pending.repeatInterval()));
+                .ifPresent(
+                        sent -> store.recordUnsent(key, sent.resolved(), pending.repeatInterval()));
         store.leases().release(key, inDoubt.isPresent());
     }
 
@@ -266,7 +307,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         admitted = false;
         Notification notification;
         try {
-            notification = rendered(send, () -> pending.notification(send, integration));
+            notification = rendered(send, () -> notification(send));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             takePermit().withdraw();
             post(event(Sender.internalError(key.receiver(), e)));
@@ -277,19 +318,57 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             lease(send.selection().unsent());
         }
         logAtSend = store.snapshot(key, send.selection());
+        Optional<DeferredPlan> retried = deferred;
+        if (retried.isEmpty()) {
+            store.deferred().replace(key);
+        }
         takePermit()
                 .join(
                         new Sender.Part(
                                 notification,
                                 pending.urgency(send.selection(), integration),
+                                retried.map(each -> each.waiting().recipients()).orElse(List.of()),
                                 target(),
                                 () -> integration,
-                                this::answered));
+                                (result, details) ->
+                                        answered(
+                                                new Request(notification, retried, details),
+                                                result)));
     }
 
-    private void answered(Delivery result, SendDetails details) {
-        kept = details.kept();
-        post(event(result));
+    private Notification notification(Plan.Send send) {
+        return deferred.map(DeferredPlan::notification)
+                .orElseGet(() -> pending.notification(send, integration));
+    }
+
+    private void answered(Request request, Delivery result) {
+        if (result instanceof Delivery.Delivered(var data, String reply)) {
+            accepted = Optional.of(request);
+            boolean waits =
+                    request.retried().isEmpty()
+                            && store.deferred()
+                                    .add(key, request.notification(), request.details().deferred());
+            post(
+                    new DeliveryEvent.Delivered(
+                            data, waits ? reply + "; deferred recipients will be retried" : reply));
+        } else {
+            post(event(request.retried().map(each -> retryFailed(each, result)).orElse(result)));
+        }
+    }
+
+    /// A newer notification may be waiting by now. It inherits neither a rejection nor the pause.
+    private Delivery retryFailed(DeferredPlan retried, Delivery result) {
+        if (result instanceof Delivery.Refused(var reason, String cause)) {
+            store.giveUp(key, retried, cause, pending.repeatInterval());
+            return new Delivery.TryLater(Duration.ZERO, reason, cause);
+        }
+        return isDeferred() && result instanceof Delivery.TryLater later
+                ? new Delivery.TryLater(
+                        retried.waiting().pause(store.loop().now()),
+                        later.reason(),
+                        later.cause(),
+                        later.perhapsTaken())
+                : result;
     }
 
     /// Route labels and targets are rendered on the loop, so their templates may do little more
@@ -308,12 +387,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (renderedTarget == null) {
             try {
                 renderedTarget =
-                        rendered(
-                                send,
-                                () ->
-                                        integration
-                                                .notifier()
-                                                .target(pending.notification(send, integration)));
+                        rendered(send, () -> integration.notifier().target(notification(send)));
             } catch (RuntimeException | StackOverflowError | LinkageError _) {
                 // The attempt fails in the same way, and reports the error.
                 renderedTarget = "";
@@ -347,10 +421,25 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
         Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
-        kept = Optional.empty();
         logAtSend = null;
-        store.recordDelivery(key, replaced, sent, result.receiverData(), pending.repeatInterval())
-                .thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
+        Optional<Request> retry = accepted.filter(request -> request.retried().isPresent());
+        accepted = Optional.empty();
+        CompletionStage<WriteResult> write =
+                retry.isPresent()
+                        ? recordRetry(retry.get())
+                        : store.recordDelivery(
+                                key,
+                                replaced,
+                                sent,
+                                result.receiverData(),
+                                pending.repeatInterval());
+        write.thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
+    }
+
+    private CompletionStage<WriteResult> recordRetry(Request request) {
+        DeferredPlan sent = request.retried().orElseThrow();
+        store.recordUnsent(key, sent.muted(), pending.repeatInterval());
+        return store.deferred().retried(key, sent.waiting(), request.details().deferred());
     }
 
     private Sender.SharedPermit takePermit() {
@@ -380,7 +469,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public boolean mayBeDigested() {
-        return !integration.closesIncidents() && !integration.notifier().hasTemplatedTarget();
+        return !isDeferred()
+                && !integration.closesIncidents()
+                && !integration.notifier().hasTemplatedTarget();
     }
 
     @Override
@@ -408,14 +499,15 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return store.leases().timing();
     }
 
+    /// Deferred recipients have their own deadline, and start no fallback.
     @Override
     public Terms policy() {
-        return destination.policy();
+        return isDeferred() ? Terms.DEFAULT : destination.policy();
     }
 
     @Override
     public boolean sendResolved() {
-        return integration.sendResolved();
+        return isDeferred() || integration.sendResolved();
     }
 
     @Override
@@ -434,10 +526,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public boolean hasMoreThan(Selection sent) {
-        return store.outbox()
-                .open(key)
-                .filter(entry -> !sent.firing().containsAll(entry.firing()))
-                .isPresent();
+        return store.deferred().isWaiting(key)
+                || store.outbox()
+                        .open(key)
+                        .filter(entry -> !sent.firing().containsAll(entry.firing()))
+                        .isPresent();
     }
 
     @Override

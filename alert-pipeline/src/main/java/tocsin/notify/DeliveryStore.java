@@ -43,6 +43,7 @@ record DeliveryStore(
         EventLoop loop,
         NotificationLog log,
         Letters outbox,
+        DeferredMail deferred,
         SendLeases leases,
         Escalations escalations,
         StepPages steps,
@@ -72,6 +73,21 @@ record DeliveryStore(
         return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();
     }
 
+    /// The outbox entry, unless some recipients have its notification already.
+    Optional<Letter> undelivered(LogKey key) {
+        return deferred.isWaiting(key) ? Optional.empty() : outbox.open(key);
+    }
+
+    /// Ends the retries of a mail. Its muted alerts go to all recipients again once they are
+    /// unmuted.
+    void giveUp(LogKey key, DeferredPlan plan, String cause, Duration repeatInterval) {
+        deferred.giveUp(key, plan.waiting(), cause);
+        recordUnsent(key, plan.muted(), repeatInterval);
+        // This overwrites a drop, which must not keep later mail from the other recipients.
+        outbox.waits(key, loop.now(), contents(key, Selection.EMPTY));
+        outbox.settle(key);
+    }
+
     CompletionStage<WriteResult> recordDelivery(
             LogKey key,
             Basis replaced,
@@ -84,11 +100,10 @@ record DeliveryStore(
                 key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
     }
 
-    /// The receiver may have seen these alerts resolve, so they must be sent again if they fire
-    /// again.
-    void recordResolvedInDoubt(LogKey key, Set<Fingerprint> resolved, Duration repeatInterval) {
+    /// Has notified alerts sent again whenever they fire unmuted. They still need a resolution.
+    void recordUnsent(LogKey key, Set<Fingerprint> unsent, Duration repeatInterval) {
         var notified = new HashSet<>(log.last(key).map(LogEntry::notified).orElse(Set.of()));
-        notified.retainAll(resolved);
+        notified.retainAll(unsent);
         if (!notified.isEmpty()) {
             // Firing alerts in doubt stay with the lease, where they still count as unsent.
             log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
@@ -180,8 +195,12 @@ record DeliveryStore(
         return new Letters.Contents(selection.firing(), selection.resolved(), copies);
     }
 
-    /// Closes the outbox entry, unless it names alerts that are still on their way to this member.
+    /// Closes the outbox entry, unless it names alerts that are still on their way to this member,
+    /// or is a mail that a peer retries.
     void clearEntry(LogKey key, Predicate<Fingerprint> isKnown) {
+        if (deferred.isWaiting(key) && deferred.own(key).isEmpty()) {
+            return;
+        }
         outbox.open(key)
                 .filter(entry ->
                         entry.firing().stream().allMatch(isKnown)

@@ -80,7 +80,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
             LogKey key = target.key();
             Set<Fingerprint> notified =
                     store.log().last(key).map(LogEntry::notified).orElse(Set.of());
-            store.recordResolvedInDoubt(
+            store.recordUnsent(
                     key,
                     muted.stream()
                             .filter(alert -> notified.contains(alert.fingerprint()))
@@ -141,8 +141,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                 .filter(key -> hasGroup.test(key.group(), key.receiver()))
                 .forEach(key ->
                         store
-                                .outbox()
-                                .open(key)
+                                .undelivered(key)
                                 .filter(entry ->
                                         store.steps()
                                                 .chain(key.group(), key.receiver(), entry.since())

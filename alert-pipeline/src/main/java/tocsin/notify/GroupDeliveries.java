@@ -42,8 +42,7 @@ record GroupDeliveries(
         LogKey key = target.key();
         // Shadow mode puts attempts off without contacting anybody.
         Optional<Letter> entry =
-                store.outbox()
-                        .open(key)
+                store.undelivered(key)
                         .filter(found ->
                                 !found.isAllResolved()
                                         && !target.integration().notifier().recordsOnly());

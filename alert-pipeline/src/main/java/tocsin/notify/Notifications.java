@@ -83,7 +83,7 @@ public final class Notifications {
     private Function<Alert, Instant> resolutionHold = _ -> Instant.MIN;
     private InheritedLog inherited = (_, _) -> Optional.empty();
     private Optional<ReceiptPoller> poller = Optional.empty();
-    private Optional<DeferredRetries> deferred = Optional.empty();
+
     private boolean shuttingDown;
 
     /// The configuration, which a reload replaces.
@@ -141,6 +141,7 @@ public final class Notifications {
                         loop,
                         parts.log(),
                         parts.letters(),
+                        new DeferredMail(peers),
                         leases,
                         parts.escalations(),
                         parts.escalations().unwrap(StepPages.class),
@@ -160,10 +161,7 @@ public final class Notifications {
                         metrics,
                         parts.letters().metrics(),
                         (place, ticket, sent, at) ->
-                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)),
-                        (key, sent, recipients) ->
-                                deferred.map(retries -> retries.delivered(key, sent, recipients))
-                                        .orElse(false));
+                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)));
         this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
@@ -212,6 +210,11 @@ public final class Notifications {
         }
 
         @Override
+        public boolean hasDeferredRecipients(LogKey key) {
+            return store.deferred().isWaiting(key);
+        }
+
+        @Override
         public void stopSilenced(Predicate<Alert> isSilenced) {
             mailbox.execute(() -> targets.escalating().stop(isSilenced));
         }
@@ -250,21 +253,32 @@ public final class Notifications {
             Replication replication,
             MapSchema<LogKey, Notification> schema,
             PrometheusRegistry registry) {
-        deferred =
-                Optional.of(
-                        new DeferredRetries(
-                                replication.open(schema, loop),
-                                sent -> schema.values().encode(sent).length,
-                                loop,
-                                peers,
-                                (key, sent, done) -> sender.retry(targets.find(key), sent, done),
-                                registry));
+        store.deferred().keepIn(replication.open(schema, loop), schema.values(), registry);
+    }
+
+    /// Takes up the deferred mail of an earlier process, or of a peer that is gone.
+    private void resumeDeferred() {
+        for (LogKey key : store.deferred().keys()) {
+            Optional<DeliveryTarget> target = targets.find(key);
+            if (target.isPresent()
+                    && !runners.containsKey(key)
+                    && store.deferred().own(key).isPresent()) {
+                DeliveryRunner runner =
+                        start(
+                                target.get(),
+                                PendingFlush.orphaned(key, Labels.EMPTY, loop.now()),
+                                Optional.empty());
+                runner.pending().answer();
+                runner.handle(new DeliveryEvent.Flushed());
+            }
+        }
     }
 
     /// Starts to deliver what is outstanding for groups that no longer exist.
     public void open() {
         orphans.open();
-        deferred.ifPresent(DeferredRetries::open);
+        mailbox.execute(this::resumeDeferred);
+        peers.watch(() -> loop.surely(() -> mailbox.execute(this::resumeDeferred)));
         poller.ifPresent(
                 found -> found.receipts().listen(receipt -> receiptChanged(found, receipt)));
     }
@@ -406,27 +420,35 @@ public final class Notifications {
         DeliveryRunner runner = runners.get(key);
         if (runner == null) {
             Optional<Letter> entry =
-                    store.outbox().open(key).filter(found -> continues(found, flush.flush()));
-            RetryState retry =
-                    entry.map(found -> new RetryState(found.since(), found.attempts()))
-                            .orElseGet(() -> new RetryState(loop.now(), 0));
-            runner =
-                    new DeliveryRunner(
-                            target,
-                            new PendingNotification(key, flush, store, targets),
-                            retry,
-                            queues.of(key).orElseThrow(),
-                            store,
-                            sender,
-                            owner);
-            runners.put(key, runner);
+                    store.undelivered(key).filter(found -> continues(found, flush.flush()));
+            runner = start(target, flush, entry);
             event = entry.flatMap(Notifications::recovery).orElse(event);
-        } else if (runner.pending().add(flush)) {
+        } else if (runner.pending().add(flush) && !runner.isDeferred()) {
             store.outbox().metrics().merged(Place.of(key));
             recorder.superseded(key);
         }
         runner.pending().addLate(late);
         runner.handle(event);
+    }
+
+    /// @param entry the outbox entry whose attempts it continues
+    private DeliveryRunner start(
+            DeliveryTarget target, PendingFlush flush, Optional<Letter> entry) {
+        LogKey key = target.key();
+        RetryState retry =
+                entry.map(found -> new RetryState(found.since(), found.attempts()))
+                        .orElseGet(() -> new RetryState(loop.now(), 0));
+        var runner =
+                new DeliveryRunner(
+                        target,
+                        new PendingNotification(key, flush, store, targets),
+                        retry,
+                        queues.of(key).orElseThrow(),
+                        store,
+                        sender,
+                        owner);
+        runners.put(key, runner);
+        return runner;
     }
 
     /// A new outage does not inherit the deadline of an earlier one's dead letter.
@@ -537,9 +559,10 @@ public final class Notifications {
     }
 
     private Optional<Instant> pendingSince(LogKey key) {
-        return state(key)
-                .map(state -> state.retry().since())
-                .or(() -> store.outbox().open(key).map(Letter::since));
+        return runner(key)
+                .filter(runner -> !runner.isDeferred())
+                .map(runner -> runner.state().retry().since())
+                .or(() -> store.undelivered(key).map(Letter::since));
     }
 
     /// The groups for which this member took a lease and recorded no delivery, as after a crash.

@@ -2,9 +2,13 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.nflog.LogKey;
 import tocsin.routing.Route;
 
+import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,6 +25,14 @@ final class PendingFlush {
         this.done = done;
         this.alerts = HashSet.newHashSet(flush.alerts().size());
         flush.alerts().forEach(alert -> alerts.add(alert.fingerprint()));
+    }
+
+    /// One without a route, alerts or a group that waits for it.
+    static PendingFlush orphaned(LogKey key, Labels groupLabels, Instant now) {
+        return new PendingFlush(
+                Flush.orphaned(key, Optional.empty(), groupLabels, now),
+                new DeliveryTarget.Primary(),
+                _ -> {});
     }
 
     Flush flush() {

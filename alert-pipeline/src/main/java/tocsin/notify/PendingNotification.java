@@ -6,8 +6,10 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
 import tocsin.nflog.LogKey;
+import tocsin.notify.plan.Eligibility;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
@@ -44,6 +46,9 @@ final class PendingNotification {
     private PendingFlush lead;
     private boolean repeatDue;
 
+    /// Whether the flushes have had their outcome, so that only deferred recipients are left.
+    private boolean answered;
+
     PendingNotification(
             LogKey key, PendingFlush first, DeliveryStore store, TargetResolver targets) {
         this.key = key;
@@ -69,6 +74,7 @@ final class PendingNotification {
                         older.isOf(newer.flush().route())
                                 && older.role().getClass() == newer.role().getClass());
         flushes.addFirst(newer);
+        answered = false;
         return superseded;
     }
 
@@ -76,15 +82,7 @@ final class PendingNotification {
     void retire(Predicate<PendingFlush> removed) {
         remove(removed);
         if (flushes.isEmpty()) {
-            flushes.add(
-                    new PendingFlush(
-                            Flush.orphaned(
-                                    key,
-                                    Optional.empty(),
-                                    lead.flush().groupLabels(),
-                                    store.loop().now()),
-                            new DeliveryTarget.Primary(),
-                            _ -> {}));
+            flushes.add(PendingFlush.orphaned(key, lead.flush().groupLabels(), store.loop().now()));
         }
     }
 
@@ -92,6 +90,40 @@ final class PendingNotification {
         List<PendingFlush> removed = flushes.stream().filter(which).toList();
         removed.forEach(each -> each.complete(Outcome.OVERTAKEN));
         return flushes.removeAll(removed);
+    }
+
+    /// Lets the group go on while deferred recipients are retried. Its changes wait for its next
+    /// flush.
+    void answer() {
+        answered = true;
+        flushes.forEach(each -> each.complete(Outcome.DONE));
+    }
+
+    boolean isAnswered() {
+        return answered;
+    }
+
+    /// Empty unless a mail waits for deferred recipients, and this member retries it.
+    Optional<DeferredPlan> planDeferred() {
+        Optional<DeferredMail.Waiting> waiting = store.deferred().own(key);
+        if (waiting.isEmpty()) {
+            return Optional.empty();
+        }
+        Instant now = store.loop().now();
+        // The mail's alerts may have left the group, so the routes alone decide.
+        var filter =
+                new AlertFilter(
+                        key,
+                        List.of(PendingFlush.orphaned(key, Labels.EMPTY, now)),
+                        targets,
+                        store.snapshot(key),
+                        now);
+        return Optional.of(
+                DeferredPlan.of(
+                        waiting.get(),
+                        alert -> filter.eligibility(alert) instanceof Eligibility.Muted,
+                        store.outbox().of(key),
+                        now));
     }
 
     /// Adds resolved alerts that must still be sent as firing.

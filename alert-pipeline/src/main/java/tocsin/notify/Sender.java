@@ -5,12 +5,10 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.nflog.LogKey;
 import tocsin.notify.internal.SendDetails;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
-import tocsin.receipt.internal.DeferredRecipients;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
 
@@ -35,8 +33,7 @@ record Sender(
         Mailbox mailbox,
         NotifyMetrics metrics,
         OutboxMetrics outboxMetrics,
-        Tickets tickets,
-        Deferrals deferrals) {
+        Tickets tickets) {
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
     private static final Delivery TOO_MANY_SENDS =
             new Delivery.TryLater(
@@ -47,18 +44,15 @@ record Sender(
         void accepted(Place place, Ticket ticket, List<Notification> parts, Instant at);
     }
 
-    /// Takes each delivered notification, and says whether its deferred recipients will be retried.
-    interface Deferrals {
-        boolean delivered(LogKey key, Notification sent, List<String> deferred);
-    }
-
     /// One delivery's part of a request.
     ///
+    /// @param recipients empty unless it goes only to those that were deferred
     /// @param target the rendered target, if it is templated
     /// @param current the integration at any later time, which a reload may have changed
     record Part(
             Notification notification,
             Map<Fingerprint, Urgency> urgency,
+            List<String> recipients,
             Optional<String> target,
             Supplier<Integration> current,
             BiConsumer<Delivery, SendDetails> done) {}
@@ -119,12 +113,7 @@ record Sender(
                                                     notifications(parts),
                                                     now));
                             var took = Duration.ofNanos(loop.monotonicNanos() - start);
-                            finish(
-                                    request,
-                                    integration,
-                                    withoutDeferred(request, integration, result),
-                                    details,
-                                    took);
+                            finish(request, integration, result, details, took);
                         });
         try {
             threads.execute(() -> {
@@ -132,49 +121,6 @@ record Sender(
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
-            finish.accept(TOO_MANY_SENDS);
-        }
-    }
-
-    private Delivery withoutDeferred(SharedPermit request, Integration used, Delivery result) {
-        if (!(result instanceof Delivery.Delivered(var data, String reply))) {
-            return result;
-        }
-        List<String> deferred = DeferredRecipients.in(data);
-        boolean retried = false;
-        for (Part part : request.parts) {
-            Notification sent = part.notification();
-            retried |=
-                    deferrals.delivered(used.key(sent.groupKey(), sent.receiver()), sent, deferred);
-        }
-        return deferred.isEmpty()
-                ? result
-                : new Delivery.Delivered(
-                        DeferredRecipients.with(data, List.of()),
-                        retried ? reply + "; deferred recipients will be retried" : reply);
-    }
-
-    /// Sends to deferred recipients. The result says nothing about the destination's health.
-    void retry(
-            Optional<DeliveryTarget> target, Notification notification, Consumer<Delivery> done) {
-        Consumer<Delivery> finish = result -> loop.surely(() -> done.accept(result));
-        if (target.isEmpty()) {
-            finish.accept(
-                    new Delivery.Refused(Delivery.Reason.OTHER, "the integration was removed"));
-            return;
-        }
-        Integration integration = target.get().integration();
-        var part =
-                new Part(notification, Map.of(), Optional.empty(), () -> integration, (_, _) -> {});
-        try {
-            threads.execute(() ->
-                    finish.accept(
-                            call(
-                                    integration.notifier(),
-                                    List.of(part),
-                                    new SendDetails(),
-                                    notification.now())));
-        } catch (RejectedExecutionException _) {
             finish.accept(TOO_MANY_SENDS);
         }
     }
@@ -207,7 +153,11 @@ record Sender(
         for (Part part : parts) {
             part.urgency().forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
         }
-        return new SendDetails(urgency, List.of());
+        return new SendDetails(urgency, recipients(parts));
+    }
+
+    private static List<String> recipients(List<Part> parts) {
+        return parts.size() == 1 ? parts.getFirst().recipients() : List.of();
     }
 
     /// The result of an attempt that threw. Without one, it would hold its permit and lease
@@ -244,8 +194,13 @@ record Sender(
         } else {
             parts.forEach(part -> part.done().accept(result, details));
         }
-        request.destination.attempted(
-                request.permit, first.target(), result, took, used.notifier().recordsOnly());
+        if (recipients(parts).isEmpty()) {
+            request.destination.attempted(
+                    request.permit, first.target(), result, took, used.notifier().recordsOnly());
+        } else {
+            // A full mailbox says nothing about the destination, and must not use up its rate.
+            request.destination.unused(request.permit);
+        }
     }
 
     /// A rejection or `Retry-After` from before a reload says nothing about the new destination.

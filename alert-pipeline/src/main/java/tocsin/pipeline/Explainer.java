@@ -528,6 +528,7 @@ final class Explainer {
     private DeliveryStatus sent(LogKey key, Instant at) {
         return recorded(key)
                 .or(() -> unreached(key))
+                .or(() -> deferred(key))
                 .or(() -> truncated(key))
                 .orElseGet(() -> DeliveryStatus.sent(key.receiver(), at));
     }
@@ -547,6 +548,25 @@ final class Explainer {
                                 .map(reason ->
                                         DeliveryStatus.unreached(
                                                 key.receiver(), reason, receipt.text())));
+    }
+
+    /// Empty unless some recipients still lack the last mail.
+    private Optional<DeliveryStatus> deferred(LogKey key) {
+        if (!sources.delivery().hasDeferredRecipients(key)) {
+            return Optional.empty();
+        }
+        String retry =
+                notifications
+                        .letters()
+                        .open(key)
+                        .filter(entry -> entry.attempts() > 0)
+                        .map(entry -> " and will be retried (" + cause(entry, key) + ")")
+                        .orElse("");
+        return Optional.of(
+                DeliveryStatus.unreached(
+                        key.receiver(),
+                        Reason.DELIVERY_RETRYING,
+                        "some recipients were deferred" + retry));
     }
 
     /// Empty unless the last notification left the alert out. An earlier one may have had it.
@@ -569,7 +589,9 @@ final class Explainer {
     }
 
     private DeliveryStatus resolutionSent(LogKey key, Instant at) {
-        return recorded(key).orElseGet(() -> DeliveryStatus.resolutionSent(key.receiver(), at));
+        return recorded(key)
+                .or(() -> deferred(key))
+                .orElseGet(() -> DeliveryStatus.resolutionSent(key.receiver(), at));
     }
 
     private DeliveryStatus resolved(

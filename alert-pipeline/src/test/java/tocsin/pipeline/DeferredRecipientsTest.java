@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
+import tocsin.outbox.Letters;
+import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
-import tocsin.receipt.internal.DeferredRecipients;
 import tocsin.routing.RouteSpec;
 
 import java.time.Duration;
@@ -27,10 +31,16 @@ final class DeferredRecipientsTest {
     private final List<String> duty = new ArrayList<>();
     private final List<String> away = new ArrayList<>();
     private boolean full = true;
+    private Delivery refusal =
+            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452");
 
     @BeforeEach
     void fire() {
         world.answer = this::receive;
+        world.outbox =
+                World.outbox(
+                        Optional.empty(),
+                        Optional.of(new Terms.Fallback("chat", Duration.ofMinutes(1))));
         List.of("a", "b", "c").forEach(this::start);
         members.get("a").post(world.firingForADay("Down", "1"));
         world.advance(45);
@@ -78,6 +88,82 @@ final class DeferredRecipientsTest {
         world.advance(600);
         assertThat(away).isEmpty();
         assertThat(world.requests).hasSizeBetween(10, 25);
+        assertThat(outbox().open()).isEmpty();
+    }
+
+    @Test
+    void everyMemberListsAndExplainsTheWaitingMail() {
+        for (int i = 0; i < 40; i++) {
+            world.advance(7);
+            for (Member member : members.values()) {
+                assertThat(member.pipeline.notifications().letters().open())
+                        .extracting(entry -> entry.letter().cause())
+                        .containsExactly("452");
+                assertThat(World.why(member, world.firing("Down", "1")))
+                        .contains("some recipients were deferred and will be retried (452)");
+            }
+        }
+        full = false;
+        world.advance(90);
+        assertThat(outbox().open()).isEmpty();
+    }
+
+    @Test
+    void itStartsNoFallbackAndDelaysNoOtherGroup() {
+        world.advance(555);
+        members.get("a").post(world.firingForADay("Other", "2"));
+        world.advance(20);
+        assertThat(duty).containsExactly("10s firing", "610s firing");
+        assertThat(world.requests).allMatch(each -> each.receiver().equals("pager"));
+    }
+
+    /// After the time for retries, only a mail to all recipients can reach the deferred one.
+    @ParameterizedTest
+    @CsvSource({"300, 1", "3600, 2"})
+    void itWaitsForTheEndOfASilence(int seconds, int mailsToOthers) {
+        members.get("b").silence(Duration.ofSeconds(seconds), Matcher.equal("alertname", "Down"));
+        full = false;
+        world.advance(seconds - 2);
+        assertThat(away).isEmpty();
+        assertThat(outbox().open()).isEmpty();
+        world.advance(120);
+        assertThat(away).containsExactly("firing");
+        assertThat(duty).hasSize(mailsToOthers);
+    }
+
+    @Test
+    void aManualRetrySendsItAtOnce() {
+        world.advance(10);
+        full = false;
+        outbox().retry(outbox().open().getFirst().key());
+        world.advance(1);
+        assertThat(away).containsExactly("firing");
+        assertThat(duty).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDropOrARejectionEndsOnlyThisMail(boolean dropped) {
+        if (dropped) {
+            outbox().drop(outbox().open().getFirst().key());
+        } else {
+            refusal = new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "550");
+        }
+        world.advance(10);
+        full = false;
+        world.advance(120);
+        assertThat(away).isEmpty();
+        assertThat(outbox().open()).isEmpty();
+        members.get("a").post(world.resolved("Down", "1"));
+        world.advance(45);
+        members.get("a").post(world.firingForADay("Down", "1"));
+        world.advance(45);
+        assertThat(away).containsExactly("resolved", "firing");
+        assertThat(duty).hasSize(3);
+    }
+
+    private Letters outbox() {
+        return members.get("c").pipeline.notifications().letters();
     }
 
     private void start(String name) {
@@ -91,15 +177,15 @@ final class DeferredRecipientsTest {
 
     private Delivery receive(Notification sent) {
         String state = sent.isFiring() ? "firing" : "resolved";
-        if (DeferredRecipients.in(sent.receiverData()).isEmpty()) {
+        if (SendDetails.current().isFor("duty")) {
             duty.add(Duration.between(world.start, world.loop.now()).toSeconds() + "s " + state);
         } else if (full) {
-            return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452");
+            return refusal;
         }
         if (!full) {
             away.add(state);
         }
-        return new Delivery.Delivered(
-                DeferredRecipients.with(Map.of(), full ? List.of("away") : List.of()), "ok");
+        SendDetails.current().setDeferred(full ? List.of("away") : List.of());
+        return new Delivery.Delivered(Map.of(), "ok");
     }
 }

@@ -17,7 +17,7 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
-import tocsin.receipt.internal.DeferredRecipients;
+import tocsin.notify.internal.SendDetails;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Sends one mail for each notification. A recipient that is rejected or deferred does not stop the
-/// others. The result names the [DeferredRecipients], whom the pipeline retries alone.
+/// others. Its [SendDetails] name the deferred ones, whom the pipeline retries alone.
 final class Email implements Provider {
     private final EmailSettings settings;
     private final Network network;
@@ -53,11 +53,11 @@ final class Email implements Provider {
     private Delivery send(Notification notification, Renderer render, boolean mayRenewToken)
             throws WordingException, IOException, InterruptedException {
         Mailbox from = sender(render);
-        List<String> only = DeferredRecipients.in(notification.receiverData());
+
         Set<String> seen = new HashSet<>();
         List<Mailbox> pending =
                 recipients(render).stream()
-                        .filter(each -> only.isEmpty() || only.contains(each.address()))
+                        .filter(each -> SendDetails.current().isFor(each.address()))
                         .filter(each -> seen.add(each.address()))
                         .toList();
         if (pending.isEmpty()) {
@@ -149,8 +149,8 @@ final class Email implements Provider {
                     ? new Refused(SmtpFailure.reason(replies.getFirst().code()), error)
                     : new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error);
         }
+        SendDetails.current().setDeferred(deferred);
         return new Delivered(
-                DeferredRecipients.with(Map.of(), deferred),
-                rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
+                Map.of(), rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
     }
 }

@@ -13,7 +13,7 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
-import tocsin.receipt.internal.DeferredRecipients;
+import tocsin.notify.internal.SendDetails;
 import tocsin.template.TemplateException;
 
 import java.io.BufferedReader;
@@ -157,21 +157,13 @@ final class StrictSmtpTest {
     void aRetryGoesOnlyToDeferredRecipients() throws Exception {
         start(false);
         Notifier notifier = notifier("to: gone@x.test, a@x.test, grey@x.test");
-        Map<String, String> data = ((Delivered) notifier.send(ALERT)).receiverData();
-        assertThat(DeferredRecipients.in(data)).containsExactly("grey@x.test");
-        var retry =
-                new Notification(
-                        ALERT.groupKey(),
-                        ALERT.receiver(),
-                        ALERT.groupLabels(),
-                        ALERT.routeLabels(),
-                        ALERT.alerts(),
-                        ALERT.reason(),
-                        ALERT.now(),
-                        data,
-                        ALERT.idempotencyKey());
+        var first = new SendDetails();
+        assertThat(first.during(() -> notifier.send(ALERT))).isInstanceOf(Delivered.class);
+        assertThat(first.deferred()).containsExactly("grey@x.test");
+        var retry = new SendDetails(Map.of(), first.deferred());
         assertThat(Json.object(output.readLine())).containsEntry("recipients", List.of("a@x.test"));
-        assertThat(deliver(notifier, retry)).containsEntry("recipients", List.of("grey@x.test"));
+        assertThat(retry.during(() -> deliver(notifier, ALERT)))
+                .containsEntry("recipients", List.of("grey@x.test"));
         assertThat(Fixtures.degradations(notifier))
                 .isEqualTo(
                         "rejected_recipient: gone@x.test: 550 unknown user; grey@x.test: 451"

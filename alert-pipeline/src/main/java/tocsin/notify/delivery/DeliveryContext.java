@@ -31,7 +31,8 @@ public interface DeliveryContext {
     /// Whether the destination's backlog of resolved groups is over its limit.
     boolean isBacklogFull();
 
-    /// Whether the outbox entry names firing alerts that `sent` lacks.
+    /// Whether the outbox entry names firing alerts that `sent` lacks, or some recipients still
+    /// lack it.
     boolean hasMoreThan(Selection sent);
 
     /// Whether the member is shutting down.

@@ -1,6 +1,7 @@
 package tocsin.notify.internal;
 
 import tocsin.alert.Alert;
+import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.StepPages;
 /// What the rest of the pipeline needs of delivery, beyond the methods of `Notifications`. Confined
 // to the pipeline's loop.
@@ -22,4 +23,7 @@ public interface DeliveryControl {
 
     /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
     Map<String, Set<Alert>> failedPages();
+
+    /// Whether some recipients lack the last notification, which others have.
+    boolean hasDeferredRecipients(LogKey key);
 }
