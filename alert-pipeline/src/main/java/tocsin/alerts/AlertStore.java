@@ -307,7 +307,11 @@ public final class AlertStore {
         Instant now = loop.now();
         Alert old = before.alert();
         Alert merged = AlertMerge.onto(old, posted);
-        if (before.lastWriteFailed() || !hasSameContent(old, merged)) {
+        // The merge hides a new start, which listeners must see.
+        boolean restarted =
+                posted.startsAt().isAfter(Instants.later(old.startsAt(), old.updatedAt()))
+                        && !posted.startsAt().equals(posted.updatedAt());
+        if (before.lastWriteFailed() || restarted || !hasSameContent(old, merged)) {
             return false;
         }
         if (merged.isResolved(now)) {

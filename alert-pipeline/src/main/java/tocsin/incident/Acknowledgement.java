@@ -5,6 +5,8 @@ import tocsin.duration.internal.Instants;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
+import tocsin.incident.internal.Continuity;
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
@@ -27,10 +29,12 @@ public record Acknowledgement(
         boolean withdrawn) {
     /// Whether it is in force for an alert.
     public boolean holds(Alert alert, Instant now) {
-        return !withdrawn
-                && !Instants.isFromFuture(at, now)
-                && now.isBefore(until)
-                && !alert.startsAt().isAfter(episode);
+        return !withdrawn && !Instants.isFromFuture(at, now) && now.isBefore(until) && isFor(alert);
+    }
+
+    /// Whether the alert continues the incident that was acknowledged.
+    boolean isFor(Alert alert) {
+        return !Continuity.isNew(alert, episode, Evidence.ACKNOWLEDGED);
     }
 
     /// The author, expiry and comment as text.

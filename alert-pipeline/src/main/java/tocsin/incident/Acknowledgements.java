@@ -91,8 +91,7 @@ public final class Acknowledgements {
         Instant now = loop.now();
         Duration held = length.compareTo(LONGEST) < 0 ? length : LONGEST;
         Optional<Acknowledgement> known =
-                map.get(alert.fingerprint())
-                        .filter(found -> !alert.startsAt().isAfter(found.episode()));
+                map.get(alert.fingerprint()).filter(found -> found.isFor(alert));
         Instant episode = known.map(Acknowledgement::episode).orElse(alert.startsAt());
         int turn = known.map(found -> found.turn() + 1).orElse(0);
         var made = new Acknowledgement(episode, turn, by, comment, now, now.plus(held), false);
@@ -118,20 +117,29 @@ public final class Acknowledgements {
         return map.get(id)
                 .filter(ack -> !Instants.isFromFuture(ack.at(), loop.now()))
                 .filter(ack ->
-                        ack.withdrawn() || !ack.until().isAfter(loop.now()) || !hasRefired(id, ack))
+                        ack.withdrawn()
+                                || !ack.until().isAfter(loop.now())
+                                || alert(id).map(ack::isFor).orElse(true))
                 .map(ack -> ack.withdrawn() ? ack.at() : ack.until());
     }
 
-    /// Withdraws the acknowledgement of an earlier occurrence. It no longer applies anyway, but the
-    /// steps need one time at which to start again, however often the alert flaps.
-    void endIfRefired(Fingerprint id, Instant at) {
-        map.get(id)
-                .filter(ack -> !ack.withdrawn() && ack.until().isAfter(at) && hasRefired(id, ack))
+    /// The acknowledgement that would be in force, had the alert not fired again.
+    Optional<Acknowledgement> ofEarlierIncident(Alert alert) {
+        return map.size() == 0
+                ? Optional.empty()
+                : unended(alert.fingerprint()).filter(ack -> !ack.isFor(alert));
+    }
+
+    /// Withdraws the acknowledgement of an earlier incident, so that a further flap begins no
+    /// other.
+    void endIfGivenBy(Fingerprint id, Instant boundary, Instant at) {
+        unended(id)
+                .filter(ack -> !ack.at().isAfter(boundary))
                 .ifPresent(ack ->
                         map.put(id, ack.withdraw("Tocsin, because the alert fired again", at)));
     }
 
-    private boolean hasRefired(Fingerprint id, Acknowledgement ack) {
-        return alert(id).filter(alert -> alert.startsAt().isAfter(ack.episode())).isPresent();
+    private Optional<Acknowledgement> unended(Fingerprint id) {
+        return map.get(id).filter(ack -> !ack.withdrawn() && ack.until().isAfter(loop.now()));
     }
 }

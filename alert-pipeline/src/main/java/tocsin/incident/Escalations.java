@@ -3,6 +3,7 @@ package tocsin.incident;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
+import tocsin.incident.internal.NewIncident;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.loop.EventLoop.Timer;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -143,6 +145,32 @@ public final class Escalations {
         }
 
         @Override
+        public void forEachGroup(BiConsumer<String, String> action) {
+            timers.forEachGroup(key -> action.accept(key.group(), key.receiver()));
+        }
+
+        @Override
+        public Optional<Instant> earlierAcknowledgement(Alert alert) {
+            return acks.ofEarlierIncident(alert).map(Acknowledgement::at);
+        }
+
+        @Override
+        public void restart(
+                String group, String receiver, List<NewIncident> incidents, Instant at) {
+            var key = new IncidentKey(group, receiver);
+            Map<Fingerprint, Instant> since = timers.since(key);
+            var old = new HashSet<Fingerprint>();
+            for (NewIncident each : incidents) {
+                Fingerprint id = each.alert().fingerprint();
+                acks.endIfGivenBy(id, each.boundary(), at);
+                if (!since.getOrDefault(id, Instant.MAX).isAfter(each.boundary())) {
+                    old.add(id);
+                }
+            }
+            timers.stop(key, old);
+        }
+
+        @Override
         public Chain chain(String group, String receiver, Instant start) {
             return Escalations.this.chain(new IncidentKey(group, receiver), start);
         }
@@ -201,6 +229,11 @@ public final class Escalations {
     /// @param refresh how often to rewrite an unchanged entry, so that it does not expire
     public void flushed(
             IncidentKey key, Set<Fingerprint> firing, Instant scheduled, Duration refresh) {
+        for (Fingerprint id : firing) {
+            acks.alert(id)
+                    .flatMap(acks::ofEarlierIncident)
+                    .ifPresent(ack -> acks.endIfGivenBy(id, ack.at(), loop.now()));
+        }
         new Pages()
                 .flushed(
                         new GroupFlush(

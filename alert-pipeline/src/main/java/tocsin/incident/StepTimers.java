@@ -92,6 +92,14 @@ final class StepTimers {
         return keys;
     }
 
+    void forEachGroup(Consumer<IncidentKey> action) {
+        map.forEach((key, incident) -> {
+            if (!incident.since().isEmpty()) {
+                action.accept(key);
+            }
+        });
+    }
+
     /// The stored times of a group, which know nothing of acknowledgements.
     Map<Fingerprint, Instant> since(IncidentKey key) {
         return map.get(key).map(Incident::since).orElse(Map.of());
@@ -111,20 +119,10 @@ final class StepTimers {
         var key = new IncidentKey(flush.group(), flush.receiver());
         Incident known = map.get(key).orElse(Incident.NEW);
         var since = new HashMap<>(known.since());
-        // The timers of an entry that nobody has refreshed, as during an outage, are not those of
-        // incidents that began later.
-        Instant lapsed = known.at().plus(flush.refresh()).plus(flush.interval());
-        since.keySet()
-                .removeIf(id ->
-                        lapsed.isBefore(now)
-                                && flush.firing().contains(id)
-                                && acks.alert(id)
-                                        .filter(alert -> alert.startsAt().isAfter(lapsed))
-                                        .isPresent());
         adoptMoved(flush, since);
         since.replaceAll((_, first) -> Instants.unlessFromFuture(first, start));
         flush.firing().forEach(id -> since.putIfAbsent(id, start));
-        since.keySet().forEach(id -> acks.endIfRefired(id, start));
+
         since.keySet().removeAll(flush.muted());
         passOnEnded(flush, since);
         boolean isStale = !since.isEmpty() && known.at().plus(flush.refresh()).isBefore(now);

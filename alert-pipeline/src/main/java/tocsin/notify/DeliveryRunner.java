@@ -202,7 +202,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         next.abandoned()
                 .ifPresent(cause -> store.giveUp(key, next, cause, pending.repeatInterval()));
         if (next.sends()) {
-            store.recordSkip(key, skip, pending.repeatInterval());
+            pending.skipped(skip, integration);
             pending.answer();
             cancel(Effect.Timer.FALLBACK);
             deferred = Optional.of(next);
@@ -238,7 +238,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                     store.persistPending(key, selection, state.retry());
             case Effect.PersistFailure failure -> store.persistFailure(key, failure, state.retry());
             case Effect.ClearEntry _ -> store.clearEntry(key, id -> pending.latest(id) != null);
-            case Effect.Skip(var skip) -> store.recordSkip(key, skip, pending.repeatInterval());
+            case Effect.Skip(var skip) -> pending.skipped(skip, integration);
             case Effect.StartFallback _ -> startFallback();
             case Effect.Complete(boolean done) ->
                     pending.flushes()

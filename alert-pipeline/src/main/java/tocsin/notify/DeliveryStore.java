@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.incident.Escalations;
+import tocsin.incident.internal.Continuity;
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.Basis;
@@ -23,7 +25,6 @@ import tocsin.replica.Stamp;
 import tocsin.replica.WriteResult;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Reads and writes the replicated record of deliveries: the notification log, the outbox and the
 /// start times of escalations. Confined to the pipeline's loop.
@@ -112,13 +112,17 @@ record DeliveryStore(
 
     /// Records notified alerts that resolved without a notification, so that their next occurrence
     /// counts as new. Members write in rank order, unless the entry has changed by then.
-    void recordSkip(LogKey key, Plan.Skip plan, Duration repeatInterval) {
+    ///
+    /// @param unsentEnds those whose resolution the integration does not want
+    void recordSkip(
+            LogKey key, Plan.Skip plan, Set<Fingerprint> unsentEnds, Duration repeatInterval) {
         if (leases.isLastHolder(key)) {
             // No attempt will renew the lease, which can expire or lose a merge.
             log.keepInDoubt(key, snapshot(key), repeatInterval);
         }
         Selection selection = plan.selection();
         var ended = new HashSet<>(selection.omitted().mutedResolved());
+        ended.addAll(unsentEnds);
         if (plan.reason() instanceof SkipReason.IncidentStillFiring) {
             ended.addAll(selection.resolved());
             ended.retainAll(snapshot(key).open());
@@ -143,28 +147,9 @@ record DeliveryStore(
         Alert alert = alerts.apply(id);
         return alert != null
                 && !alert.isResolved(loop.now())
-                && log.last(key).filter(last -> last.at().isAfter(alert.startsAt())).isPresent();
-    }
-
-    /// Marks alerts that started long after the log entry as new occurrences, in case the
-    /// resolution of the previous ones was never recorded.
-    void recordRefired(LogKey key, Flush flush) {
-        Duration repeatInterval = flush.route().repeatInterval();
-        Optional<LogEntry> old = log.old(key, repeatInterval);
-        if (old.isEmpty() || leases.rank(key) > 0) {
-            return;
-        }
-        Instant latestStart = old.get().at().plus(leases.timing().maxSourceClockSkew());
-        Set<Fingerprint> refired =
-                flush.alerts().stream()
-                        .filter(alert -> alert.startsAt().isAfter(latestStart))
-                        .map(Alert::fingerprint)
-                        .filter(old.get().notified()::contains)
-                        .collect(Collectors.toSet());
-        if (!refired.isEmpty()) {
-            log.doubt(key, snapshot(key), refired, repeatInterval);
-            escalations.recordResolved(key.group(), key.receiver(), refired);
-        }
+                && log.last(key)
+                        .filter(last -> !Continuity.isNew(alert, last.at(), Evidence.END_FLUSHED))
+                        .isPresent();
     }
 
     void persistPending(LogKey key, Selection selection, RetryState retry) {

@@ -31,6 +31,16 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
         Route route = flush.route();
         String receiver = route.receiver();
         if (!store.escalations().escalates(receiver)) {
+            // It may have had steps, and may get them back.
+            Instant now = store.loop().now();
+            store.escalations()
+                    .recordResolved(
+                            flush.key(),
+                            receiver,
+                            flush.alerts().stream()
+                                    .filter(alert -> alert.isResolved(now))
+                                    .map(Alert::fingerprint)
+                                    .collect(Collectors.toSet()));
             return;
         }
         Set<Fingerprint> firing = of(flush);

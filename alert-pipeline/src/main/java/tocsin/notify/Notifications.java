@@ -9,6 +9,7 @@ import tocsin.cluster.ClusterTiming;
 import tocsin.history.Recorder;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentKey;
+import tocsin.incident.internal.NewIncident;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
@@ -69,6 +70,7 @@ public final class Notifications {
     private final NotifyMetrics metrics;
     private final DeliveryStore store;
     private final TargetResolver targets;
+    private final Incidents incidents;
     private final Sender sender;
     private final DestinationQueues queues;
     private final TeamRates<DeliveryRunner> teamRates;
@@ -148,6 +150,7 @@ public final class Notifications {
                         parts.alerts(),
                         parts.remembered());
         this.targets = new TargetResolver(store, this::pendingSince);
+        this.incidents = new Incidents(store, targets, parts.recorder());
         leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
         store.steps()
                 .follow(group ->
@@ -215,18 +218,25 @@ public final class Notifications {
         }
 
         @Override
+        public void begin(List<NewIncident> found) {
+            mailbox.execute(() -> incidents.begin(found, loop.now()));
+        }
+
+        @Override
+        public List<LogEntry> lastNotifications(String group, String receiver) {
+            return targets.all(group, receiver).stream()
+                    .flatMap(target -> store.log().last(target.key()).stream())
+                    .toList();
+        }
+
+        @Override
         public void stopSilenced(Predicate<Alert> isSilenced) {
             mailbox.execute(() -> targets.escalating().stop(isSilenced));
         }
 
         @Override
         public Map<String, Set<Alert>> failedPages() {
-            return targets.escalating()
-                    .failed(
-                            runners.keySet(),
-                            (group, receiver) ->
-                                    liveRoutes.apply(group).stream()
-                                            .anyMatch(route -> route.receiver().equals(receiver)));
+            return targets.escalating().failed(runners.keySet(), Notifications.this::hasOwnGroup);
         }
     }
 
@@ -276,6 +286,7 @@ public final class Notifications {
 
     /// Starts to deliver what is outstanding for groups that no longer exist.
     public void open() {
+        incidents.open(this::hasOwnGroup);
         orphans.open();
         mailbox.execute(this::resumeDeferred);
         peers.watch(() -> loop.surely(() -> mailbox.execute(this::resumeDeferred)));
@@ -372,6 +383,7 @@ public final class Notifications {
             store.escalations().use(newRules.outbox());
             runners.forEach((key, runner) -> runner.reload(targets.find(key)));
             queues.use(newRules);
+            incidents.noteMissingGroups();
             regroup.run();
             orphans.watchAll();
         });
@@ -384,6 +396,8 @@ public final class Notifications {
 
     /// The steps of a flush. The dispatcher has chosen its time and its alerts.
     private void flush(Flush flush, Consumer<Outcome> done) {
+        // Reset what is recorded about the earlier incidents of alerts that are new.
+        incidents.flushed(flush);
         // Record what is muted. Each attempt applies muting again.
         recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
         // Start, pass on and stop the timers of escalations.
@@ -415,7 +429,7 @@ public final class Notifications {
                 .last(key, flush.flush().alerts())
                 .ifPresent(sent ->
                         store.log().inherit(key, sent, flush.flush().route().repeatInterval()));
-        store.recordRefired(key, flush.flush());
+
         DeliveryEvent event = new DeliveryEvent.Flushed();
         DeliveryRunner runner = runners.get(key);
         if (runner == null) {
@@ -501,6 +515,11 @@ public final class Notifications {
     /// Reports that a group has become empty.
     public void groupEnded(String groupKey, String receiver) {
         targets.all(groupKey, receiver).forEach(target -> orphans.watch(target.key()));
+    }
+
+    private boolean hasOwnGroup(String group, String receiver) {
+        return liveRoutes.apply(group).stream()
+                .anyMatch(route -> route.receiver().equals(receiver));
     }
 
     private boolean hasGroup(LogKey key) {

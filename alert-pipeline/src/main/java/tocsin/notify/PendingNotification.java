@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
 import tocsin.duration.internal.Instants;
+import tocsin.incident.internal.Continuity;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
@@ -188,6 +189,30 @@ final class PendingNotification {
         due.addAll(plan.selection().unsent());
         addLate(plan.selection().late());
         return plan;
+    }
+
+    /// Records the ends that this flush saw and that no notification will record.
+    void skipped(Plan.Skip plan, Integration integration) {
+        var ended = new HashSet<Fingerprint>();
+        Selection selection = plan.selection();
+        if (!integration.sendResolved() && !selection.resolved().isEmpty()) {
+            boolean hasSteps =
+                    flushes.stream()
+                            .anyMatch(each ->
+                                    store.escalations().escalates(each.flush().route().receiver()));
+            for (Alert alert : selection.alerts()) {
+                // An alert that has only expired keeps its acknowledgement if it returns.
+                boolean acknowledged =
+                        !alert.isExpired(selection.at())
+                                && store.escalations().acks().of(alert).isPresent();
+                if (alert.isResolved(selection.at())
+                        && Continuity.isSentAgain(acknowledged, hasSteps)) {
+                    ended.add(alert.fingerprint());
+                }
+            }
+            ended.retainAll(store.snapshot(key).open());
+        }
+        store.recordSkip(key, plan, ended, repeatInterval());
     }
 
     /// The resolved alerts of the latest plan, if it has nothing else that is new or due.

@@ -234,8 +234,12 @@ final class TargetResolver {
         return routes(alert, key.group(), route -> reaches(route, key));
     }
 
+    List<Route> routes(Alert alert) {
+        return tree.map(root -> root.match(alert.labels())).orElse(List.of());
+    }
+
     List<Route> routes(Alert alert, String group, Predicate<Route> wanted) {
-        return tree.map(root -> root.match(alert.labels())).orElse(List.of()).stream()
+        return routes(alert).stream()
                 .filter(route ->
                         wanted.test(route)
                                 && route.groupKey(groups.labelsOf(route, alert)).equals(group))

@@ -21,6 +21,8 @@ import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentSchema;
+import tocsin.incident.internal.Outages;
+import tocsin.incident.internal.UptimeSchema;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
@@ -34,6 +36,7 @@ import tocsin.nflog.SharedEntry;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.Duty;
 import tocsin.notify.DutySchema;
+import tocsin.notify.Flush;
 import tocsin.notify.Muting;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Muting.MuteStage;
@@ -105,6 +108,7 @@ public final class AlertPipeline {
     private final LateAlerts late;
     private final IsolationHold isolation;
     private final OutageRecovery recovery;
+    private final ReturningAlerts returning;
     private final History history;
     private final Recorder recorder;
     private final InputRecorder input;
@@ -196,6 +200,12 @@ public final class AlertPipeline {
         useReach();
         this.notifications.use(rules());
         silences.listen(this::stopSilencedSteps);
+        var outages =
+                new Outages(
+                        parts.replication().open(new UptimeSchema(), loop),
+                        loop,
+                        parts.replication().restoredFrom());
+        this.returning = new ReturningAlerts(loop, duty, alerts, outages, delivery);
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
         late.connect(
@@ -209,11 +219,10 @@ public final class AlertPipeline {
                                 alerts,
                                 notifications,
                                 dispatcher,
-                                escalations,
+                                delivery,
                                 late::isHeld,
-                                parts.replication().isFirstStart(),
                                 this::config));
-        dispatcher.flushOnlyIf(recovery::admit);
+        dispatcher.flushOnlyIf(this::admit);
         dispatcher.findHoldsWith(late::heldEnd);
         dispatcher.beforeFlush(this::cacheMuting);
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
@@ -227,6 +236,11 @@ public final class AlertPipeline {
                 new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);
         lostRouting = new LostRouting(registry);
+    }
+
+    private boolean admit(Flush flush) {
+        returning.decide();
+        return recovery.admit(flush);
     }
 
     private void useReach() {
@@ -386,6 +400,7 @@ public final class AlertPipeline {
 
     /// Begins to flush groups; called once the mesh has settled.
     public void open() {
+        returning.open();
         new AlertExpiryGrace(
                         loop,
                         alerts,
@@ -539,6 +554,7 @@ public final class AlertPipeline {
             @Override
             public void arrived(@Nullable Alert before, Alert posted) {
                 input.arrived(before, posted);
+                returning.arrived(before, posted);
             }
 
             @Override
@@ -575,7 +591,7 @@ public final class AlertPipeline {
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
         isolation.posted();
-        posted.forEach(recovery::posted);
+
         posted.forEach(arrivals);
         return alerts.put(posted);
     }
@@ -616,14 +632,15 @@ public final class AlertPipeline {
     }
 
     /// An alert that was held before its first notification waits no longer than a new one would.
-    private void holdEnded(Fingerprint id) {
+    private void holdEnded(Fingerprint id, Instant heldEnd) {
         Alert alert = alerts.get(id);
         if (alert == null) {
             return;
         }
+        returning.holdEnded(alert, heldEnd);
         for (Route route : config.route().match(alert.labels())) {
             String group = notifications.groupKey(route, alert);
-            recovery.firesAgain(group, id);
+
             if (!notifications.isOwed(group, route.receiver(), id)) {
                 dispatcher.flushEarly(group, loop.now().plus(route.groupWait()));
             }

@@ -129,8 +129,17 @@ final class Explainer {
                 alert.isResolved(now) ? ended : "firing",
                 routes,
                 DeliveryStatus.verdict(statuses)
-                        + missed.map(origin -> " (" + origin + ")").orElse(""),
+                        + missed.or(this::refired).map(origin -> " (" + origin + ")").orElse(""),
                 DeliveryStatus.reason(statuses));
+    }
+
+    /// Why the current incident counts as new, although no resolution came before it.
+    private Optional<String> refired() {
+        return events.reversed().stream()
+                .takeWhile(event -> !event.at().isBefore(alert.startsAt()))
+                .filter(event -> event.description() instanceof Detail.Refired)
+                .map(Event::detail)
+                .findFirst();
     }
 
     private Explanation.Way route(Route route) {

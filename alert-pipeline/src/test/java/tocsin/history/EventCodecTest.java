@@ -7,12 +7,14 @@ import org.junit.jupiter.api.Test;
 import tocsin.history.Event.Kind;
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.KeptAlerts;
+import tocsin.incident.internal.Continuity;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.replica.FieldWriter;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -157,10 +159,15 @@ final class EventCodecTest {
 
     @Test
     void everyTypeOfDetailIsStored() {
-        assertThat(CASES)
+        var all = new ArrayList<>(CASES);
+        // No release wrote these without their type.
+        for (Continuity.Evidence reason : Continuity.Evidence.values()) {
+            all.add(new Case(Kind.UPDATED, new Detail.Refired(reason)));
+        }
+        assertThat(all)
                 .<Class<?>>extracting(each -> each.detail().getClass())
                 .contains(Detail.class.getPermittedSubclasses());
-        for (Case each : CASES) {
+        for (Case each : all) {
             assertThat(EventCodec.decode(encoded(each.event()), each.kind()))
                     .isEqualTo(each.event());
         }

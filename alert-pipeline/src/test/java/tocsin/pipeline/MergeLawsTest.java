@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.dispatch.GroupSchema;
 import tocsin.dispatch.GroupState;
+import tocsin.incident.internal.UptimeSchema;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -181,6 +182,18 @@ final class MergeLawsTest {
         var recheck = new Recheck(Labels.of("site", "Zürich"), doubted, Instant.MAX, time());
         assertThat(schema.decode(schema.encode(recheck))).isEqualTo(recheck);
         check(schema, () -> recheck);
+    }
+
+    @Test
+    void uptime() {
+        var schema = new UptimeSchema();
+        var restored = new UptimeSchema.Period(time(), Optional.of(time()));
+        assertThat(schema.values().decode(schema.values().encode(restored))).isEqualTo(restored);
+        check(
+                schema,
+                () ->
+                        new UptimeSchema.Period(
+                                time(), Optional.of(time()).filter(_ -> random.nextBoolean())));
     }
 
     @Test

@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
 
 /// An unmuted, unacknowledged alert reaches the person on call first, else a fallback, else raises
 /// the built-in alert. A run has several rounds. In each the alert needs a person, and is then
-/// handled in some way, while receivers break or recover.
+/// handled in some way, while receivers break or recover. In half of the runs, an acknowledged
+/// alert keeps its group firing.
 final class PagingPropertyTest {
     private static final int FLUSH = 300;
 
@@ -45,6 +46,7 @@ final class PagingPropertyTest {
     private Random random;
     private Alert alert;
     private int lastStep;
+    private boolean hasLasting;
 
     static IntStream seeds() {
         return IntStream.range(0, 10);
@@ -65,9 +67,14 @@ final class PagingPropertyTest {
     @MethodSource("seeds")
     void somebodyIsReached(int seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
+        team.world.sendResolved = seed % 2 == 0;
+        hasLasting = seed % 4 >= 2;
         configure();
         breakReceivers();
         team.start(random.nextInt(4) == 0 ? 3 : 1);
+        if (hasLasting) {
+            team.acknowledge(team.fire("lasting"), 86_400);
+        }
         alert = team.fire("0");
         for (int round = 0; round < 3; round++) {
             long from = team.second();
@@ -165,7 +172,7 @@ final class PagingPropertyTest {
     private void handle() {
         int length = random.nextInt(2 * FLUSH, 3000);
         long from = team.second();
-        int way = random.nextInt(4);
+        int way = random.nextInt(5);
         switch (way) {
             case 0 -> team.silence(length + 1);
             case 1 -> team.acknowledge(alert, length + 1);
@@ -176,11 +183,16 @@ final class PagingPropertyTest {
         assertThat(team.reportsFailure()).isFalse();
         breakReceivers();
         team.reload();
+        if (way == 4) {
+            team.resolve(alert);
+        }
         team.until(from + length);
         if (way == 2) {
             flap();
         } else if (way == 3) {
             var _ = team.first().pipeline.acks().withdraw(alert, "ana");
+        } else if (way == 4) {
+            alert = team.fire(alert.labels().get("instance"));
         }
     }
 
@@ -201,7 +213,9 @@ final class PagingPropertyTest {
                 .filter(each ->
                         each.second() >= from
                                 && !each.receiver().equals("ops")
-                                && !each.firing().isEmpty())
+                                && each.firing().stream()
+                                        .anyMatch(firing ->
+                                                !firing.labels().get("instance").equals("lasting")))
                 .toList();
     }
 

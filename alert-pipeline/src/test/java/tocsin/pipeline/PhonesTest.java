@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class PhonesTest {
     private Optional<Duration> every = Optional.empty();
     private FollowUp.Result outcome = REACHED;
     private Consumer<Member> load = _ -> {};
-    private SendDetails lastDetails;
+    private final Map<Notification, SendDetails> details = new HashMap<>();
     private int failures;
     private boolean sendResolved;
 
@@ -134,8 +135,8 @@ final class PhonesTest {
                                                         .toSeconds(),
                                                 name,
                                                 notification.alerts().size()));
-                        lastDetails = SendDetails.current();
-                        lastDetails.setTicket(new Ticket(id, "reply-" + id));
+                        details.put(notification, SendDetails.current());
+                        SendDetails.current().setTicket(new Ticket(id, "reply-" + id));
                         return new Delivery.Delivered(Map.of(), "queued");
                     }
 
@@ -514,7 +515,7 @@ final class PhonesTest {
     }
 
     private Urgency lastUrgency(Alert alert) {
-        return lastDetails.urgency(alert);
+        return details.get(accepted.getLast()).urgency(alert);
     }
 
     @ParameterizedTest

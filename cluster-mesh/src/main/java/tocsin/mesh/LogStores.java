@@ -3,6 +3,8 @@ package tocsin.mesh;
 import tocsin.durable.RecordLog;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
 
 /// Opens one log for each replicated map.
 @FunctionalInterface
@@ -16,5 +18,10 @@ public interface LogStores {
     /// unknown.
     default long lastAlive() {
         return 0;
+    }
+
+    /// When the backup was taken, if the logs have recently been restored from one.
+    default Optional<Instant> restoredFrom() {
+        return Optional.empty();
     }
 }

@@ -16,6 +16,7 @@ import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// What the maps of a member share.
     ///
     /// @param lastAlive when this member last ran, in epoch milliseconds; 0 if unknown
+    /// @param restoredFrom when the backup was taken, after a restore
     /// @param informed called when a map has received the state of all peers, or has recovered from
     ///   a stall
     record Shared(
@@ -89,6 +91,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             Skews skews,
             MeshTiming timing,
             long lastAlive,
+            Optional<Instant> restoredFrom,
             Runnable informed) {}
 
     MapReplica(MapSchema<K, V> schema, EventLoop loop, RecordLog log, Shared with) {

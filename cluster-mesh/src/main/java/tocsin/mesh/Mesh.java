@@ -15,6 +15,7 @@ import tocsin.replica.Versioned;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -84,9 +85,16 @@ public final class Mesh implements Replication, AutoCloseable {
                 replicas.values().forEach(replica -> replica.loop().surely(replica::peersChanged)));
     }
 
+    /// @deprecated it does not show a restore; use [#restoredFrom]
+    @Deprecated
     @Override
     public boolean isFirstStart() {
         return logs.lastAlive() == 0;
+    }
+
+    @Override
+    public Optional<Instant> restoredFrom() {
+        return logs.restoredFrom();
     }
 
     @Override
@@ -100,6 +108,7 @@ public final class Mesh implements Replication, AutoCloseable {
                             skews,
                             timing,
                             logs.lastAlive(),
+                            logs.restoredFrom(),
                             () -> informed(owner));
             var replica = new MapReplica<>(schema, owner, logs.open(schema.name()), shared);
             if (replicas.putIfAbsent(schema.name(), replica) != null) {

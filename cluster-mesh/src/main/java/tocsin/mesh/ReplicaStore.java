@@ -16,6 +16,7 @@ import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,6 +43,7 @@ final class ReplicaStore<K, V> {
     private final Contents<K, V> contents;
     private final EntryEncoder<K, V> encoder;
     private final ExpiryWatermark horizon;
+    private final Optional<Instant> restoredFrom;
     private final LogWriter<K> logWriter;
     private final List<Watcher<K, V>> watchers = new ArrayList<>();
 
@@ -67,6 +69,7 @@ final class ReplicaStore<K, V> {
         this.loop = loop;
         this.clock = with.clock();
         this.log = log;
+        this.restoredFrom = with.restoredFrom();
         this.compactedNanos = loop.monotonicNanos();
         this.metrics = with.metrics();
         this.entriesGauge = metrics.entries.labelValues(schema.name());
@@ -86,11 +89,12 @@ final class ReplicaStore<K, V> {
         contents.digestAt(horizon.minute());
     }
 
-    /// If the newest write is very old, the clock may be wrong. Expiry then starts from that write,
-    /// so that not everything is lost, and old alerts can still be resolved.
+    /// If the newest write or the restored backup is very old, the clock may be wrong. Expiry then
+    /// starts from there, so that not everything is lost, and old alerts can still be resolved.
     private long firstHorizon() {
         long wall = ExpiryWatermark.minuteOf(loop.now());
-        return wasAway() && schema.outlastsAbsence() ? newest / 60_000 : wall;
+        long left = restoredFrom.map(Instant::toEpochMilli).orElse(newest);
+        return isLongAgo(left) && schema.outlastsAbsence() ? left / 60_000 : wall;
     }
 
     /// When this member last ran, in epoch milliseconds; 0 if it has no state of this map.
@@ -101,8 +105,12 @@ final class ReplicaStore<K, V> {
     /// Whether this member was away for so long that it may have entries whose deletion peers no
     /// longer remember.
     boolean wasAway() {
-        return newest > 0
-                && loop.now().toEpochMilli() - newest > schema.longestAbsence().toMillis();
+        return isLongAgo(newest);
+    }
+
+    private boolean isLongAgo(long millis) {
+        return millis > 0
+                && loop.now().toEpochMilli() - millis > schema.longestAbsence().toMillis();
     }
 
     private void recover(Recovery.Found<K, V> found) {
@@ -387,9 +395,12 @@ final class ReplicaStore<K, V> {
     }
 
     /// Expires what a peer that kept running has expired, as far as this member's clock agrees.
+    /// After a restore, the peers have only what this member gave them.
     void expireWithPeer(long minute) {
-        if (horizon.confirm(
-                Math.min(minute, ExpiryWatermark.minuteOf(loop.now())), loop.monotonicNanos())) {
+        if (restoredFrom.isEmpty()
+                && horizon.confirm(
+                        Math.min(minute, ExpiryWatermark.minuteOf(loop.now())),
+                        loop.monotonicNanos())) {
             removeExpired();
         }
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Optional;
 
 final class CompactionTest {
     @Test
@@ -29,6 +30,7 @@ final class CompactionTest {
                         null,
                         MeshTiming.defaults(),
                         0,
+                        Optional.empty(),
                         () -> {});
         try (var disk = new DiskThread("disk")) {
             var log = DurableLog.open(folder, disk);

@@ -2,6 +2,8 @@ package tocsin.notify.plan;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
+import tocsin.incident.internal.Continuity;
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.replica.Replication;
@@ -91,8 +93,8 @@ final class AlertSelector {
         if (!flushed.isResolved(now)) {
             // An occurrence whose resolution has been sent must not fire again.
             boolean replaced =
-                    latest.startsAt().isAfter(flushed.startsAt())
-                            && resolutionLoggedAt(flushed).isPresent();
+                    resolutionLoggedAt(flushed).isPresent()
+                            && Continuity.isNew(latest, flushed.startsAt(), Evidence.END_FLUSHED);
             return replaced ? asFiring(latest) : flushed;
         }
         boolean continues = notified.contains(id) || latest.startsAt().equals(flushed.startsAt());
@@ -165,7 +167,9 @@ final class AlertSelector {
                 || isResolutionLogged(alert)
                 || input.last()
                         .filter(last ->
-                                last.firing().contains(id) && last.at().isAfter(alert.startsAt()))
+                                last.firing().contains(id)
+                                        && !Continuity.isNew(
+                                                alert, last.at(), Evidence.END_FLUSHED))
                         .isPresent();
     }
 

@@ -1,11 +1,14 @@
 package tocsin.oncall.internal;
 
 import tocsin.alert.Alert;
+import tocsin.incident.internal.NewIncident;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,6 +30,16 @@ public interface StepPages {
 
     /// Stops the timers of muted alerts between flushes, and reports them.
     void stop(Predicate<Alert> isMuted, Stopped listener);
+
+    /// Calls back with the key and the receiver of each group that has timers.
+    void forEachGroup(BiConsumer<String, String> action);
+
+    /// When an earlier incident of the alert was acknowledged, unless that acknowledgement has
+    /// ended.
+    Optional<Instant> earlierAcknowledgement(Alert alert);
+
+    /// Removes the timers of the incidents before these, and ends their acknowledgements at a time.
+    void restart(String group, String receiver, List<NewIncident> incidents, Instant at);
 
     /// Gets the alerts of a group whose timers were stopped.
     interface Stopped {

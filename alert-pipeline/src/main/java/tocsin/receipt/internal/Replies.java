@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgements;
+import tocsin.incident.internal.Continuity;
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.outbox.Place;
 
@@ -14,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Acknowledges the alerts of a request for its recipient. Confined to the pipeline's loop.
 ///
@@ -53,14 +56,11 @@ public record Replies(
         }
         List<Alert> firing =
                 receipt.alerts().stream()
-                        .<Alert>mapMulti((id, found) -> {
-                            Alert alert = alerts.apply(id);
-                            if (alert != null
-                                    && !alert.isResolved(clock.instant())
-                                    && !alert.startsAt().isAfter(receipt.newestStart())) {
-                                found.accept(alert);
-                            }
-                        })
+                        .flatMap(id -> Stream.ofNullable(alerts.apply(id)))
+                        .filter(alert -> !alert.isResolved(clock.instant()))
+                        .filter(alert ->
+                                !Continuity.isNew(
+                                        alert, receipt.newestStart(), Evidence.ACKNOWLEDGED))
                         .toList();
         String by = author.apply(receipt.place().receiver());
         CompletableFuture<?>[] writes =

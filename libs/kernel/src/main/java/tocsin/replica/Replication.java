@@ -4,6 +4,8 @@ import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /// Opens replicated maps.
 public interface Replication {
@@ -15,9 +17,17 @@ public interface Replication {
     /// long, so that a returning member cannot undo them.
     Duration LONGEST_ABSENCE = Duration.ofDays(5);
 
-    /// Whether no process has run on this storage before, as after a restore.
+    /// Whether no process has run on this storage before.
+    ///
+    /// @deprecated it does not show a restore; use [#restoredFrom]
+    @Deprecated
     default boolean isFirstStart() {
         return false;
+    }
+
+    /// When the backup was taken, if this storage has recently been restored from one.
+    default Optional<Instant> restoredFrom() {
+        return Optional.empty();
     }
 
     /// Opens a map and recovers it from disk. Call it once for each schema.

@@ -1,11 +1,15 @@
 package tocsin.simulation;
 
 import tocsin.durable.RecordLog;
+import tocsin.server.files.RestoreMarker;
 import tocsin.server.member.environment.MapLogs;
 import tocsin.testkit.SimLoop;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +31,7 @@ final class SimDisk implements MapLogs {
     private double refusals;
     private boolean full;
     private long diedAt;
+    private Optional<Path> marked = Optional.empty();
 
     SimDisk(SimLoop loop, RandomGenerator random) {
         this.loop = loop;
@@ -66,9 +71,21 @@ final class SimDisk implements MapLogs {
         return maps;
     }
 
-    /// Leaves what a backup has: the maps, without the time at which their member last ran.
-    void asRestored() {
-        diedAt = 0;
+    /// Fills an empty disk with the maps of a backup, and reads the marks of its directory.
+    void load(Map<String, Iterable<byte[]>> backup, Path directory) throws IOException {
+        backup.forEach((map, records) ->
+                records.forEach(safe.computeIfAbsent(map, _ -> new ArrayList<>())::add));
+        diedAt = RestoreMarker.lastAlive(directory);
+        marked = Optional.of(directory);
+    }
+
+    @Override
+    public Optional<Instant> restoredFrom() {
+        try {
+            return marked.isEmpty() ? Optional.empty() : RestoreMarker.read(marked.get());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Keeps a random prefix of the unsynced records.

@@ -19,6 +19,7 @@ import tocsin.oncall.internal.Heartbeats;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.rules.SampleSink.Sample;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,16 +81,17 @@ final class OldStateTest {
         "PT25H, true",
         "P30D, true"
     })
-    void afterAnOutageOrARestoreOnlyNewIncidentsPage(Duration age, boolean restored) {
+    void afterAnOutageOrARestoreOnlyNewIncidentsPage(Duration age, boolean restored)
+            throws IOException {
         begin("36h");
+        var backup = SimBackup.of(cluster, "a");
         cluster.names().forEach(cluster::crash);
-        if (restored) {
-            List.of("b", "c").forEach(cluster::loseDisk);
-            cluster.disk("a").asRestored();
-        }
         Instant began = firing.get("Continues");
         firing.clear();
         cluster.time.advance(age);
+        if (restored) {
+            backup.restore(cluster);
+        }
         resume();
         firing.put("Inhibited", began);
         fire("Returns", "Acknowledged", "New", "RuleReturns", "RulePending");
@@ -156,12 +158,12 @@ final class OldStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PT1M", "PT10M"})
-    void aRecentBackupSuppressesNoNewIncident(Duration age) {
+    void aRecentBackupSuppressesNoNewIncident(Duration age) throws IOException {
         begin("36h");
+        var backup = SimBackup.of(cluster, "a");
         cluster.names().forEach(cluster::crash);
-        List.of("b", "c").forEach(cluster::loseDisk);
-        cluster.disk("a").asRestored();
         cluster.time.advance(age);
+        backup.restore(cluster);
         fire("Returns", "Acknowledged");
         resume();
         run(7);

@@ -1,5 +1,6 @@
 package tocsin.history.internal.detail;
 
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.reason.Description;
 import tocsin.reason.Reason;
@@ -46,6 +47,14 @@ public sealed interface Detail extends Description {
         @Override
         public String text() {
             return "next flush " + nextFlush;
+        }
+    }
+
+    /// An alert that the notification log had as notified began a new incident.
+    record Refired(Evidence reason) implements Detail {
+        @Override
+        public String text() {
+            return "a new incident: " + reason.text();
         }
     }
 

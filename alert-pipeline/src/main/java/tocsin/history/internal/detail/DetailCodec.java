@@ -1,5 +1,6 @@
 package tocsin.history.internal.detail;
 
+import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.reason.Reason;
 import tocsin.replica.FieldReader;
@@ -8,6 +9,7 @@ import tocsin.replica.FieldWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Encodes a [Detail] as a number for its type, and then its fields. A number is never reused, and
 /// a field that changes what a team may see needs a new one.
@@ -53,6 +55,7 @@ public final class DetailCodec {
                     into.number(13).text(member).number(firing).number(resolved);
             case Detail.Failed failed ->
                     into.number(14).flag(failed.permanent()).flag(failed.shadow());
+            case Detail.Refired(var reason) -> into.number(15).text(reason.name());
         }
     }
 
@@ -99,8 +102,17 @@ public final class DetailCodec {
                     new Detail.SentByPeer(
                             fields.text(), (int) fields.number(), (int) fields.number());
             case 14 -> new Detail.Failed(text, fields.flag(), fields.flag());
+            case 15 -> refired(fields.text(), text);
             default -> new Detail.Unknown(text);
         };
+    }
+
+    private static Detail refired(String name, String text) {
+        return Stream.of(Evidence.values())
+                .filter(each -> each.name().equals(name))
+                .<Detail>map(Detail.Refired::new)
+                .findFirst()
+                .orElseGet(() -> new Detail.Unknown(text));
     }
 
     private static Reason reason(FieldReader fields) {

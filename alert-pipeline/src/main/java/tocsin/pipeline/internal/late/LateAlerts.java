@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -231,8 +232,9 @@ public final class LateAlerts {
         return holds.endOf(stored);
     }
 
-    /// Calls the listener on every member when an alert fires again during its hold.
-    public void onResumed(Consumer<Fingerprint> listener) {
+    /// Calls the listener on every member when an alert fires again during its hold, with the end
+    /// that it would have got.
+    public void onResumed(BiConsumer<Fingerprint, Instant> listener) {
         holds.onResumed(listener);
     }
 

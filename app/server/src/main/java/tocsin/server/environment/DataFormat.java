@@ -9,6 +9,7 @@ import tocsin.durable.NewerFormatException;
 import tocsin.history.DiskHistory;
 import tocsin.incident.AckSchema;
 import tocsin.incident.IncidentSchema;
+import tocsin.incident.internal.UptimeSchema;
 import tocsin.mesh.Mesh;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.ClaimSchema;
@@ -86,7 +87,8 @@ public final class DataFormat {
                         new PauseSchema(),
                         new ReceiptSchema(),
                         new RecurringSchema(),
-                        new SilenceSchema(Duration.ZERO)));
+                        new SilenceSchema(Duration.ZERO),
+                        new UptimeSchema()));
         return maps;
     }
 

@@ -3,6 +3,7 @@ package tocsin.server.environment;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
+import tocsin.server.files.RestoreMarker;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.MapLogs;
 import tocsin.server.member.environment.StartException;
@@ -10,6 +11,7 @@ import tocsin.server.metrics.ClusterMetrics;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -19,6 +21,7 @@ final class DiskLogs implements MapLogs {
     private final Path folder;
     private final DiskThread disk;
     private final LastAliveMarker marker;
+    private final Optional<Instant> restoredFrom;
     private final Map<String, DurableLog> logs = new ConcurrentSkipListMap<>();
 
     DiskLogs(DataDirectory home, Lifecycle lifecycle, ClusterMetrics metrics)
@@ -26,6 +29,7 @@ final class DiskLogs implements MapLogs {
         folder = home.folder().resolve("state");
         disk = lifecycle.opened("disk", new DiskThread("disk"));
         try {
+            restoredFrom = RestoreMarker.read(home.folder());
             marker =
                     lifecycle.opened(
                             "last-alive marker",
@@ -50,6 +54,11 @@ final class DiskLogs implements MapLogs {
     @Override
     public long lastAlive() {
         return marker.before();
+    }
+
+    @Override
+    public Optional<Instant> restoredFrom() {
+        return restoredFrom;
     }
 
     @Override

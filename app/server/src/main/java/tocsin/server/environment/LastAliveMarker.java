@@ -3,6 +3,8 @@ package tocsin.server.environment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.server.files.RestoreMarker;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,8 +42,8 @@ final class LastAliveMarker implements AutoCloseable {
 
     /// Reads the previous time, and starts updating it.
     static LastAliveMarker begin(Path folder, LongSupplier heapBytes) throws IOException {
-        Path file = folder.resolve("alive");
-        long before = Files.exists(file) ? Files.getLastModifiedTime(file).toMillis() : 0;
+        Path file = folder.resolve(RestoreMarker.ALIVE);
+        long before = RestoreMarker.lastAlive(folder);
         var lastAliveMarker = new LastAliveMarker(file, before, heapBytes);
         lastAliveMarker.mark();
         var _ =

@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.StoredEvent;
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -344,7 +345,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         return source.history()
                 .newest(upTo(at).alerts(Set.of(id)))
                 .filter(each ->
-                        each.event().kind() != Event.Kind.UPDATED || !hasUpdate.getAndSet(true))
+                        each.event().kind() != Event.Kind.UPDATED
+                                || each.event().description() instanceof Detail.Refired
+                                || !hasUpdate.getAndSet(true))
                 .limit(MAX_EVENTS)
                 .map(each ->
                         each.event().alerts().size() > MAX_ALERTS_IN_EVENT

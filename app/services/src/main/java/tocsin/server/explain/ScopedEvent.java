@@ -44,6 +44,7 @@ record ScopedEvent(Event event, List<Fingerprint> alerts, Predicate<Fingerprint>
             case Detail.Note _,
                     Detail.Held _,
                     Detail.Grouped _,
+                    Detail.Refired _,
                     Detail.Expired _,
                     Detail.Silenced _,
                     Detail.LeaseHeld _,

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -165,12 +165,13 @@ public final class Holds {
         return of(alert).map(Hold::gaps).orElse(List.of());
     }
 
-    /// Calls the listener on every member when an alert fires again during its hold.
-    public void onResumed(Consumer<Fingerprint> listener) {
+    /// Calls the listener on every member when an alert fires again during its hold, with the end
+    /// that it would have got.
+    public void onResumed(BiConsumer<Fingerprint, Instant> listener) {
         map.watch((alert, before, after) -> {
             if (before.flatMap(Hold::end).isPresent()
                     && after.filter(hold -> hold.end().isEmpty()).isPresent()) {
-                listener.accept(alert);
+                listener.accept(alert, before.flatMap(Hold::end).orElseThrow());
             }
         });
     }

@@ -12,6 +12,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -107,8 +109,9 @@ final class ArchiveReader {
                                 + format
                                 + "; use the version of Tocsin that wrote it");
             }
+            var _ = Instant.parse(tree.path("createdAt").asText());
             return json.treeToValue(tree, Manifest.class);
-        } catch (JsonProcessingException _) {
+        } catch (JsonProcessingException | DateTimeParseException _) {
             throw new ZipException(Manifest.NAME + " is invalid");
         }
     }

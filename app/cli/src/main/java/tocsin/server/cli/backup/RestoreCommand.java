@@ -7,6 +7,7 @@ import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.files.RestoreMarker;
 import tocsin.storage.block.BlockFolders;
 
 import java.io.IOException;
@@ -85,9 +86,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Files.createDirectory(staging);
         try {
             Manifest manifest = ArchiveReader.extract(file, staging);
-            // Otherwise the member would count as long absent, and drop the entries that its peers
-            // lack.
-            Files.writeString(staging.resolve("alive"), Instant.now() + "\n");
+            RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
             install(staging);
             return manifest;
         } finally {

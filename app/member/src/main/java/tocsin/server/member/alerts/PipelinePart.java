@@ -9,6 +9,7 @@ import tocsin.history.History;
 import tocsin.history.internal.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogSchema;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Reach;
@@ -16,6 +17,7 @@ import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.quota.Limit;
 import tocsin.receipt.internal.Replies;
+import tocsin.server.files.RestoreMarker;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
@@ -26,6 +28,8 @@ import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ShadowMode;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -112,10 +116,26 @@ public final class PipelinePart {
             throws StartException {
         var part = new PipelinePart(settings, config, mesh, environment);
         part.loop.surely(part::recordSilences);
+        if (mesh.replication().restoredFrom().isPresent()) {
+            // Until then, a restart must keep the backup's expired alerts, so that they are
+            // resolved.
+            Executor files = environment.executor("restore-marker", Work.IO);
+            part.loop.after(
+                    new LogSchema().longestAbsence(),
+                    () -> files.execute(() -> endRestore(settings.directory())));
+        }
         if (part.shadow().isPresent() || !onCall.equals(OnCallConfig.NONE)) {
             part.use(config, onCall);
         }
         return part;
+    }
+
+    private static void endRestore(Path directory) {
+        try {
+            RestoreMarker.remove(directory);
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("err", e).log("Removing the marker of a restore failed");
+        }
     }
 
     /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.

@@ -1,0 +1,148 @@
+package tocsin.pipeline;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.alert.Alert;
+import tocsin.alerts.AlertStore;
+import tocsin.duration.internal.Instants;
+import tocsin.incident.internal.Continuity;
+import tocsin.incident.internal.Continuity.Evidence;
+import tocsin.incident.internal.NewIncident;
+import tocsin.incident.internal.Outages;
+import tocsin.incident.internal.Outages.Outage;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.notify.Peers;
+import tocsin.notify.internal.DeliveryControl;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Asks [Continuity] about the alerts that this member gets after an outage or a restore. Only the
+/// arrival shows when an alert was last heard of: afterwards the store has merged the two versions.
+///
+/// A member that starts gets alerts before it has the state of its peers, so it decides later.
+/// Confined to the pipeline's loop.
+final class ReturningAlerts {
+    private final EventLoop loop;
+    private final Peers peers;
+    private final AlertStore alerts;
+    private final Outages outages;
+    private final DeliveryControl delivery;
+    private final Map<Fingerprint, Arrival> undecided = new LinkedHashMap<>();
+    private boolean open;
+
+    /// @param lastHeard when it was last known to fire; empty if this member had no version of it
+    private record Arrival(Alert alert, Optional<Instant> lastHeard, boolean wasHeld) {}
+
+    ReturningAlerts(
+            EventLoop loop,
+            Peers peers,
+            AlertStore alerts,
+            Outages outages,
+            DeliveryControl delivery) {
+        this.loop = loop;
+        this.peers = peers;
+        this.alerts = alerts;
+        this.outages = outages;
+        this.delivery = delivery;
+    }
+
+    void open() {
+        open = true;
+        decide();
+        peers.watch(() -> loop.surely(this::decide));
+    }
+
+    /// Call it before the store merges `posted` into `known`.
+    void arrived(@Nullable Alert known, Alert posted) {
+        if (posted.isResolved(loop.now())) {
+            return;
+        }
+        if (known == null) {
+            add(new Arrival(posted, Optional.empty(), false));
+        } else if (known.isResolved(loop.now()) || !posted.startsAt().equals(posted.updatedAt())) {
+            // An alert without a start gets its time of arrival, so its refresh shows nothing.
+            Instant lastHeard =
+                    Instants.later(
+                            known.startsAt(), Instants.earlier(known.updatedAt(), known.endsAt()));
+            add(new Arrival(posted, Optional.of(lastHeard), false));
+        }
+    }
+
+    /// A rule keeps the start of a held alert that fires again.
+    ///
+    /// @param heldEnd the end that it would have got
+    void holdEnded(Alert alert, Instant heldEnd) {
+        undecided.remove(alert.fingerprint());
+        add(new Arrival(alert, Optional.of(heldEnd), true));
+    }
+
+    private void add(Arrival arrival) {
+        if (isInformed() && judge(arrival).isEmpty()) {
+            return;
+        }
+        if (undecided.isEmpty()) {
+            loop.surely(this::decide);
+        }
+        undecided.putIfAbsent(arrival.alert().fingerprint(), arrival);
+    }
+
+    private boolean isInformed() {
+        return open && peers.isInformed();
+    }
+
+    /// Begins the new incidents among the arrivals. Call it before a flush too.
+    void decide() {
+        if (undecided.isEmpty() || !isInformed()) {
+            return;
+        }
+        List<NewIncident> found =
+                undecided.values().stream().flatMap(each -> judge(each).stream()).toList();
+        undecided.clear();
+        found.forEach(this::keepOwnStart);
+        delivery.begin(found);
+    }
+
+    private Optional<NewIncident> judge(Arrival arrival) {
+        Outage outage = outages.last().orElse(null);
+        if (outage == null) {
+            return Optional.empty();
+        }
+        Instant known = arrival.lastHeard().orElse(outage.from());
+        Evidence evidence =
+                !outage.restored()
+                        ? Evidence.OUTAGE
+                        : arrival.wasHeld() ? Evidence.HELD_IN_BACKUP : Evidence.RESTORE;
+        Alert alert = arrival.alert();
+        if (known.isAfter(outage.until()) || !Continuity.isNew(alert, known, evidence)) {
+            return Optional.empty();
+        }
+        // Peers may have heard of an unknown alert since. Then nothing of it is older than the
+        // outage.
+        Instant start = Instants.earlier(alert.startsAt(), alert.updatedAt());
+        Instant boundary =
+                arrival.lastHeard().isPresent()
+                        ? Instants.later(start, outage.until())
+                        : Instants.earlier(start, outage.until());
+        return Optional.of(new NewIncident(alert, evidence, boundary));
+    }
+
+    /// The store has given it the start of the earlier incident, if that had not expired.
+    private void keepOwnStart(NewIncident incident) {
+        Alert posted = incident.alert();
+        Alert stored = alerts.get(posted.fingerprint());
+        if (stored != null
+                && !stored.isResolved(loop.now())
+                && stored.startsAt()
+                        .isBefore(Instants.earlier(posted.startsAt(), incident.boundary()))) {
+            alerts.replace(
+                    stored.updatedAt().isAfter(posted.updatedAt())
+                            ? posted.endingAt(stored.endsAt())
+                            : posted);
+        }
+    }
+}
