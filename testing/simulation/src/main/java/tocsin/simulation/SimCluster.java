@@ -35,6 +35,9 @@ final class SimCluster implements AutoCloseable {
     /// The members that clients cannot reach.
     final Set<String> outOfService = new HashSet<>();
 
+    /// The capabilities with which each member last joined.
+    final Map<String, Set<String>> announced = new TreeMap<>();
+
     private final SplittableRandom random;
     private final List<String> names;
     private final Path folder;
@@ -122,11 +125,11 @@ final class SimCluster implements AutoCloseable {
         }
     }
 
-    /// Ends a process once it has handed its work over, as on `SIGTERM`. Its files are not closed.
+    /// Ends a process once it has handed its work over and closed its files, as on `SIGTERM`.
     void stop(String name) {
         var _ =
                 Objects.requireNonNull(live.get(name))
-                        .handOver()
+                        .shutDown()
                         .thenRunAsync(() -> crash(name), time);
     }
 

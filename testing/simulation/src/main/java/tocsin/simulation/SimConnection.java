@@ -6,14 +6,15 @@ import tocsin.mesh.wire.Lane;
 import tocsin.server.member.environment.Connection;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// A member's links on the simulated network.
 ///
 /// @param named the number of configured peers
-/// @param legacy the members that have no protocol capabilities
-record SimConnection(SimNetwork.Port port, int named, Set<String> legacy)
+/// @param announced the capabilities with which each member last joined
+record SimConnection(SimNetwork.Port port, int named, Map<String, Set<String>> announced)
         implements Connection, Links {
     @Override
     public Links links() {
@@ -47,7 +48,8 @@ record SimConnection(SimNetwork.Port port, int named, Set<String> legacy)
 
     @Override
     public boolean supports(String peer, String capability) {
-        return !legacy.contains(peer) && !legacy.contains(self());
+        return announced.getOrDefault(peer, Set.of()).contains(capability)
+                && announced.getOrDefault(self(), Set.of()).contains(capability);
     }
 
     @Override

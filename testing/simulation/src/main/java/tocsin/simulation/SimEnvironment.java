@@ -45,7 +45,6 @@ import java.util.random.RandomGenerator;
 final class SimEnvironment implements Environment, Outputs {
     private static final int EVENTS = 10_000;
     private static final long HEAP = 256 << 20;
-    private static final Set<String> HANDED_OVER = Set.of("rules", "notifications");
 
     final Skewed process;
     final SimThreads threads;
@@ -58,7 +57,7 @@ final class SimEnvironment implements Environment, Outputs {
     private final RandomGenerator random;
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final MemoryBudget memory = new MemoryBudget(MemoryBudget.defaultFor(HEAP), Map.of());
-    private final List<AutoCloseable> toHandOver = new ArrayList<>();
+    private final List<AutoCloseable> components = new ArrayList<>();
     private int sends;
 
     SimEnvironment(String name, SimCluster cluster, SimDisk disk, RandomGenerator random) {
@@ -73,17 +72,16 @@ final class SimEnvironment implements Environment, Outputs {
 
     @Override
     public <T extends AutoCloseable> T opened(String component, T opened) {
-        if (HANDED_OVER.contains(component)) {
-            toHandOver.addFirst(opened);
-        }
+        components.addFirst(opened);
         return opened;
     }
 
-    /// Takes the steps of a shutdown that peers notice, in the order of a real one. It blocks.
-    void handOver() throws Exception {
-        for (AutoCloseable component : toHandOver) {
+    /// Closes every component in reverse order, as a server does, and ends the process. It blocks.
+    void shutDown() throws Exception {
+        for (AutoCloseable component : components) {
             component.close();
         }
+        process.die();
     }
 
     @Override
@@ -209,7 +207,8 @@ final class SimEnvironment implements Environment, Outputs {
     @Override
     public Connection join(Set<String> capabilities) {
         int named = cluster.setup.knowsClusterSize ? cluster.names().size() - 1 : 0;
-        return new SimConnection(cluster.network.plug(name, process), named, cluster.setup.legacy);
+        cluster.announced.put(name, cluster.setup.legacy.contains(name) ? Set.of() : capabilities);
+        return new SimConnection(cluster.network.plug(name, process), named, cluster.announced);
     }
 
     @Override

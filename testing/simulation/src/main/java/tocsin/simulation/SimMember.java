@@ -78,11 +78,11 @@ final class SimMember {
         return response;
     }
 
-    /// Refuses new requests, and hands the rules and notifications over to the peers.
-    CompletableFuture<?> handOver() {
+    /// Refuses new requests, hands the work over to the peers, and closes the store.
+    CompletableFuture<?> shutDown() {
         listening = false;
         return call(() -> {
-            environment.handOver();
+            environment.shutDown();
             return name;
         });
     }

@@ -2,9 +2,7 @@ package tocsin.simulation;
 
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.CatchUpWait;
-import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -15,15 +13,15 @@ import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.oncall.internal.Calendars;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.AlertSink;
 import tocsin.rules.RuleFile;
-import tocsin.rules.RuleGroupSpec;
 import tocsin.server.calendar.CalendarDownloads;
+import tocsin.server.files.OwnFile;
+import tocsin.server.files.ServerFiles;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.rules.RoutedStorages;
@@ -141,29 +139,30 @@ final class SimSetup {
     /// The same for integrations that make real requests.
     static Configuration configuration(String routes, String own, String rules, Network network) {
         var problems = new Problems();
-        Optional<AlertmanagerFile.Read> routing =
+        var reader =
                 new AlertmanagerFile(
-                                new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
-                                EXTERNAL_URL,
-                                network)
-                        .read(Path.of("alertmanager.yml"), routes, problems);
-        WithOnCall<TocsinFile.Read> tocsin =
-                WithOnCall.read(sections ->
-                        TocsinFile.read(Path.of("tocsin.yml"), own, problems, sections));
-        List<RuleGroupSpec> groups = RuleFile.read("rules.yml", rules, _ -> {}, problems);
-        if (routing.isEmpty() || !problems.isEmpty()) {
-            throw new IllegalArgumentException(problems.report());
-        }
+                        new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
+                        EXTERNAL_URL,
+                        network);
+        OwnFile tocsin = OwnFile.read(Path.of("tocsin.yml"), own, problems);
+        ServerFiles files =
+                ServerFiles.read(
+                                reader,
+                                Path.of("alertmanager.yml"),
+                                routes,
+                                tocsin,
+                                List.of(),
+                                () -> RuleFile.read("rules.yml", rules, _ -> {}, problems),
+                                problems)
+                        .orElseThrow(() -> new IllegalArgumentException(problems.report()));
         return new Configuration(
                 Configuration.hash(routes),
-                routing.get()
-                        .with(tocsin.value().outgoing().terms())
-                        .allowing(Path.of("tocsin.yml"), own),
-                tocsin.value(),
-                groups,
+                files.routing(),
+                tocsin.settings(),
+                files.rules(),
                 "",
-                List.of(),
-                PerSource.read(Path.of("tocsin.yml"), own),
+                files.teamFiles(),
+                files.perSource(),
                 SourceTimeout.read(Path.of("tocsin.yml"), own),
                 CatchUpWait.read(own),
                 tocsin.onCall(),
