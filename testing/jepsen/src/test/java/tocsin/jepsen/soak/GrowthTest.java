@@ -29,15 +29,31 @@ class GrowthTest {
         assertThat(growth(step -> (step == 20 ? 9_000 : log(step)) + 20L * step)).isPresent();
     }
 
+    @Test
+    void aSmallLeakIsFoundInALargeHeapOrMap() {
+        assertThat(growth("live heap bytes", step -> (32L << 20) + step * (128L << 10)))
+                .isPresent();
+        assertThat(growth("silences entries", step -> 1_000L + step)).isPresent();
+    }
+
+    @Test
+    void aLongerQueueThatStillEmptiesIsLevel() {
+        assertThat(growth("outbox entries", step -> step % 4 * (step < 64 ? 5L : 20L))).isEmpty();
+    }
+
     private static long log(int step) {
         return step % 8 < (step < 64 ? 5 : 3) ? 40 : 540;
     }
 
     private static Optional<String> growth(IntToLongFunction byStep) {
+        return growth("size", byStep);
+    }
+
+    private static Optional<String> growth(String name, IntToLongFunction byStep) {
         var byHour = new TreeMap<Integer, Long>();
         for (int step = 0; step < 80; step++) {
             byHour.put(3 * step, byStep.applyAsLong(step));
         }
-        return Growth.of("size", byHour, 240);
+        return Growth.of(name, byHour, 240);
     }
 }

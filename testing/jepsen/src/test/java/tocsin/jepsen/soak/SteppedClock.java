@@ -20,7 +20,7 @@ import java.util.jar.Manifest;
 final class SteppedClock {
     private final Path library;
     private final Path file;
-    private final Path agent;
+    private final String waker;
     private Duration ahead = Duration.ZERO;
 
     SteppedClock(Path folder) throws IOException {
@@ -32,24 +32,26 @@ final class SteppedClock {
         }
         file = folder.resolve("faketime");
         write();
-        agent = folder.resolve("agent.jar");
-        writeAgent();
+        waker = agent(ThreadWaker.class);
     }
 
-    private void writeAgent() throws IOException {
+    /// Packs a class as a Java agent, and returns the option that loads it.
+    String agent(Class<?> type) throws IOException {
+        Path agent = file.resolveSibling(type.getSimpleName() + ".jar");
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", ThreadWaker.class.getName());
-        String name = ThreadWaker.class.getName().replace('.', '/') + ".class";
+        manifest.getMainAttributes().putValue("Premain-Class", type.getName());
+        String name = type.getName().replace('.', '/') + ".class";
         try (var jar = new JarOutputStream(Files.newOutputStream(agent), manifest);
-                var code = ThreadWaker.class.getResourceAsStream("/" + name)) {
+                var code = type.getResourceAsStream("/" + name)) {
             jar.putNextEntry(new JarEntry(name));
             code.transferTo(jar);
         }
+        return "-javaagent:" + agent;
     }
 
     /// The environment that makes a process use this clock.
-    Map<String, String> environment() {
+    Map<String, String> environment(String javaOptions) {
         return Map.of(
                 "LD_PRELOAD",
                 library.toString(),
@@ -62,7 +64,7 @@ final class SteppedClock {
                 "FAKETIME_FORCE_MONOTONIC_FIX",
                 "0",
                 "JDK_JAVA_OPTIONS",
-                "-javaagent:" + agent,
+                waker + " " + javaOptions,
                 "FAKETIME_DONT_FAKE_MONOTONIC",
                 "0",
                 "NO_FAKE_STAT",

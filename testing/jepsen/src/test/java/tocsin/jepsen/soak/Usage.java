@@ -1,6 +1,7 @@
 package tocsin.jepsen.soak;
 
 import tocsin.jepsen.process.Commands;
+import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.ProcessUsage;
 
@@ -12,15 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// Measures what a member holds.
 final class Usage {
     /// A log is compacted once an hour, or when it exceeds this size.
     private static final long COMPACTION_BYTES = 1 << 20;
 
+    private static final Pattern ENTRIES =
+            Pattern.compile("tocsin_mesh_entries\\{map=\"(.+)\"} (\\S+)");
+
     private Usage() {}
 
-    /// File descriptors, threads, resident memory, and the bytes and files of each directory.
+    /// File descriptors, threads, resident memory, the bytes and files of each directory, and the
+    /// entries of each replicated map.
     static Map<String, Long> of(Member member) {
         var usage = new TreeMap<String, Long>();
         long pid = member.daemon().pid();
@@ -37,6 +43,12 @@ final class Usage {
             usage.merge("state bytes", -pending, Long::sum);
         }
         usage.put("samples bytes", allocatedBytes(member.folder().resolve("samples")));
+        ENTRIES.matcher(Http.get(member.uri("/metrics")).required().body())
+                .results()
+                .forEach(map ->
+                        usage.put(
+                                map.group(1) + " entries",
+                                (long) Double.parseDouble(map.group(2))));
         return usage;
     }
 
@@ -64,6 +76,14 @@ final class Usage {
                         .strip();
         Files.writeString(classes, histogram);
         return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+    }
+
+    /// The bytes of one class in a file that [#liveBytes] wrote.
+    static long bytesOf(Class<?> type, Path classes) throws IOException {
+        var row =
+                Pattern.compile("(\\d+) +" + Pattern.quote(type.getName()))
+                        .matcher(Files.readString(classes));
+        return row.find() ? Long.parseLong(row.group(1)) : 0;
     }
 
     private static void add(String name, File file, Map<String, Long> usage) {

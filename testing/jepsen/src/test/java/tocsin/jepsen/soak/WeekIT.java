@@ -31,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -41,8 +42,10 @@ import java.util.stream.IntStream;
 /// killed. The first member runs throughout, so that a leak in its memory shows.
 ///
 /// Retention is a day, but some replicated entries stay for five more, for members that are away.
-/// So nothing may be larger in the last two days than before, except for a planted leak. The
-/// measurements are written to `target/soak.tsv`, and each day's heaps to `target/heap-*.txt`.
+/// So nothing may be larger in the last two days than before, except for three planted leaks: a
+/// file, arrays in the heap, and silences that never end. Heap and silences are judged both with
+/// and without their leak, so that it hides no real one. The measurements are written to
+/// `target/soak.tsv`, and each day's heaps to `target/heap-*.txt`.
 @Tag("soak")
 final class WeekIT {
     private static final int DAYS = Integer.getInteger("tocsin.soak.days", 10);
@@ -80,7 +83,12 @@ final class WeekIT {
                 Member entry = cluster.member(hour / STEP_HOURS % 3);
                 writeSamples(entry, hour, clock.now());
                 postAlerts(entry, hour, clock.now());
-                postSilence(entry, hour, clock.now());
+                postSilence(
+                        entry,
+                        "p" + (hour * NEW_SERIES_PER_HOUR + 99),
+                        clock.now(),
+                        STEP_HOURS + 1);
+                leak(cluster.member(0), hour, clock.now());
                 String name = "Hour" + hour;
                 Waiting.until(
                         name + " is delivered",
@@ -92,7 +100,6 @@ final class WeekIT {
                             .forEach(each -> Http.post(each.uri("/-/reload"), "").required());
                 }
                 Waiting.pause(PACE.minusNanos(System.nanoTime() - began));
-                leak(cluster.member(0));
                 measure(cluster, hour);
                 if (hour % 24 == 21) {
                     long pages = sink.notificationCount("Busy", "firing");
@@ -106,9 +113,12 @@ final class WeekIT {
         }
         assertThat(growing())
                 .as("still growing; see %s", MEASUREMENTS)
-                .singleElement()
-                .asString()
-                .startsWith("a planted bytes grew");
+                .containsOnlyKeys(
+                        "a planted bytes",
+                        "a leaking live heap bytes",
+                        "a leaking silences entries",
+                        "b leaking silences entries",
+                        "c leaking silences entries");
     }
 
     /// A step of the clock looks like a pause of all members, and only a group that has been
@@ -121,13 +131,18 @@ final class WeekIT {
                 () -> Http.get(member.uri("/api/v1/query?query=ALERTS")).body().contains("Busy"));
     }
 
-    private Cluster cluster(SteppedClock clock) {
+    private Cluster cluster(SteppedClock clock) throws IOException {
+        String leak = clock.agent(HeapLeak.class);
         var site =
                 new Site(
                         Collections.nCopies(3, Host.LOOPBACK),
                         "127.0.0.1",
                         (place, log, line, _) ->
-                                new Daemon(place.name(), log, line, clock.environment()));
+                                new Daemon(
+                                        place.name(),
+                                        log,
+                                        line,
+                                        clock.environment(place.name().equals("a") ? leak : "")));
         var product =
                 new Product.Tocsin(
                         List.of(
@@ -217,18 +232,15 @@ final class WeekIT {
                 .required();
     }
 
-    private static void postSilence(Member member, int hour, Instant now) {
+    private static void postSilence(Member member, String pod, Instant now, int hours) {
         String silence =
                 """
-                {"matchers": [{"name": "pod", "value": "p%d", "isRegex": false}], "comment": "soak",
+                {"matchers": [{"name": "pod", "value": "%s", "isRegex": false}], "comment": "soak",
                  "createdBy": "soak", "startsAt": "%s", "endsAt": "%s"}
                 """;
         Http.post(
                         member.uri("/api/v2/silences"),
-                        silence.formatted(
-                                hour * NEW_SERIES_PER_HOUR + 99,
-                                now,
-                                now.plus(Duration.ofHours(STEP_HOURS + 1))))
+                        silence.formatted(pod, now, now.plus(Duration.ofHours(hours))))
                 .required();
     }
 
@@ -247,13 +259,13 @@ final class WeekIT {
         var lines = new ArrayList<String>();
         for (Member member : cluster.members()) {
             var usage = new TreeMap<>(Usage.of(member));
+            separate(usage, "silences entries", hour / STEP_HOURS + 1);
             if (hour % 12 == 9) {
-                usage.put(
-                        "live heap bytes",
-                        Usage.liveBytes(
-                                member,
-                                MEASUREMENTS.resolveSibling(
-                                        "heap-%s-%d.txt".formatted(member.name(), hour / 24))));
+                Path classes =
+                        MEASUREMENTS.resolveSibling(
+                                "heap-%s-%d.txt".formatted(member.name(), hour / 24));
+                usage.put("live heap bytes", Usage.liveBytes(member, classes));
+                separate(usage, "live heap bytes", Usage.bytesOf(HeapLeak[].class, classes));
             }
             for (var each : usage.entrySet()) {
                 String name = member.name() + " " + each.getKey();
@@ -264,7 +276,17 @@ final class WeekIT {
         Files.write(MEASUREMENTS, lines, StandardOpenOption.APPEND);
     }
 
-    private static void leak(Member member) throws IOException {
+    /// Takes a planted leak out of a measurement, and keeps the whole under another name.
+    private static void separate(Map<String, Long> usage, String name, long planted) {
+        if (planted > 0) {
+            long whole = Objects.requireNonNull(usage.get(name), name);
+            usage.put("leaking " + name, whole);
+            usage.put(name, whole - planted);
+        }
+    }
+
+    private static void leak(Member member, int hour, Instant now) throws IOException {
+        postSilence(member, "planted" + hour, now, 24 * (DAYS + 1));
         Files.write(
                 Files.createDirectories(member.folder().resolve("planted")).resolve("leak"),
                 new byte[4 << 10],
@@ -272,10 +294,10 @@ final class WeekIT {
                 StandardOpenOption.APPEND);
     }
 
-    private List<String> growing() {
-        var growing = new ArrayList<String>();
-        measured.forEach(
-                (name, values) -> Growth.of(name, values, 24 * DAYS).ifPresent(growing::add));
+    private Map<String, String> growing() {
+        var growing = new TreeMap<String, String>();
+        measured.forEach((name, values) ->
+                Growth.of(name, values, 24 * DAYS).ifPresent(growth -> growing.put(name, growth)));
         return growing;
     }
 }
