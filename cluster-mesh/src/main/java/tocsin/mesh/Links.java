@@ -1,7 +1,6 @@
 package tocsin.mesh;
 
 import java.util.List;
-import java.util.Optional;
 
 /// Membership and messaging, implemented over Atomix and by the simulation. Messages may be lost,
 /// duplicated or reordered, but not truncated.
@@ -62,9 +61,10 @@ public interface Links {
     /// Sets the receiver of frames, which is called on any thread.
     void receive(Receiver receiver);
 
-    /// An interface of an `internal` package that these links provide, if they do.
-    default <T> Optional<T> unwrap(Class<T> type) {
-        return Optional.empty();
+    /// The peers that run but cannot be reached, sorted by address. One that is down or behind a
+    /// partition is not among them. Thread-safe.
+    default List<UnreachablePeer> unreachable() {
+        return List.of();
     }
 
     /// Another member.

@@ -3,8 +3,6 @@ package tocsin.mesh;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
-import tocsin.mesh.internal.Reachability;
-import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.replica.MapSchema;
 
 import java.time.Duration;
@@ -36,7 +34,6 @@ final class PeerDeltaQueues<K> {
 
     private final EventLoop loop;
     private final Links links;
-    private final Reachability reachability;
     private final MeshTiming timing;
     private final MeshMetrics metrics;
     private final Map<String, PeerDeltaQueue<K>> live = new TreeMap<>();
@@ -56,7 +53,6 @@ final class PeerDeltaQueues<K> {
         this.awaitsAll = schema.isContended() || schema.isReadAfterWrite();
         this.loop = loop;
         this.links = with.links();
-        this.reachability = links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN);
         this.timing = with.timing();
         this.metrics = with.metrics();
         this.relay = new Relay(links.self(), List.of(links.self()));
@@ -311,7 +307,7 @@ final class PeerDeltaQueues<K> {
                 max = Math.max(max, queue.behindNanos(loop.monotonicNanos()));
             }
         }
-        for (UnreachablePeer peer : reachability.unreachable()) {
+        for (UnreachablePeer peer : links.unreachable()) {
             max = Math.max(max, peer.duration().toNanos());
         }
         return max / 1e9;

@@ -1,10 +1,9 @@
 package tocsin.mesh.atomix;
 
-import tocsin.mesh.internal.Handshakes.Failure;
-import tocsin.mesh.internal.Handshakes.Identity;
-import tocsin.mesh.internal.Handshakes.Result;
-import tocsin.mesh.internal.UnreachablePeer;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.UnreachablePeer;
+import tocsin.mesh.UnreachablePeer.Cause;
+import tocsin.mesh.atomix.Handshake.Failure;
+import tocsin.mesh.atomix.Handshake.Identity;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,7 +175,7 @@ final class AddressBook {
     }
 
     /// Notes the result of dialling an address.
-    void dialled(String address, Result result, long nowNanos) {
+    void dialled(String address, Handshake result, long nowNanos) {
         switch (result) {
             case Identity member -> {
                 answers.put(address, member);
@@ -200,7 +199,7 @@ final class AddressBook {
         }
     }
 
-    private Failure diagnose(Identity peer, Result result) {
+    private Failure diagnose(Identity peer, Handshake result) {
         Rejection rejection = rejections.get(peer.address());
         return switch (result) {
             case Identity member when member.equals(peer) -> new Failure(Cause.NO_REPLY, "");

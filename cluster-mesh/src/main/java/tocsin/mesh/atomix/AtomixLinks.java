@@ -6,15 +6,14 @@ import io.atomix.utils.net.Address;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
-import tocsin.mesh.internal.Handshakes.Identity;
-import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.UnreachablePeer;
+import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -212,9 +211,8 @@ public final class AtomixLinks implements Links, AutoCloseable {
     }
 
     @Override
-    public <T> Optional<T> unwrap(Class<T> type) {
-        Reachability reachability = () -> membership.addressBook().unreachable();
-        return Optional.of(reachability).filter(type::isInstance).map(type::cast);
+    public List<UnreachablePeer> unreachable() {
+        return membership.addressBook().unreachable();
     }
 
     /// Whether another member answers where a live peer advertises.

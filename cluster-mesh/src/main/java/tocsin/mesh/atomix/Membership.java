@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.LoopThread;
-import tocsin.mesh.internal.Handshakes.Identity;
-import tocsin.mesh.internal.Handshakes.Result;
-import tocsin.mesh.internal.UnreachablePeer;
+import tocsin.mesh.UnreachablePeer;
+import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.swim.Claim;
 import tocsin.mesh.swim.Health;
 import tocsin.mesh.swim.Network;
@@ -151,7 +150,7 @@ final class Membership
                     var started = new Swim(self.id().id(), address, timing, loop, this, ears);
                     swim = started;
                     started.seeds(addresses(discovery));
-                    wire.handshakes().ifPresent(each -> each.whenGreeted(this::greeted));
+                    wire.whenGreeted(this::greeted);
                     started.start();
                     verifyPeriodically(started);
                 },
@@ -191,7 +190,7 @@ final class Membership
 
     /// Records who answers at an address, and passes that member on.
     private void identify(String address, Consumer<Identity> whenAnswered) {
-        Consumer<Result> record =
+        Consumer<Handshake> record =
                 result -> {
                     book.dialled(address, result, loop.monotonicNanos());
                     publishBook();
@@ -199,12 +198,7 @@ final class Membership
                         whenAnswered.accept(member);
                     }
                 };
-        wire.handshakes()
-                .ifPresent(each -> {
-                    var _ =
-                            each.identify(address)
-                                    .thenAccept(result -> on(_ -> record.accept(result)));
-                });
+        wire.identify(address, result -> on(_ -> record.accept(result)));
     }
 
     private void publishBook() {

@@ -7,7 +7,8 @@ import io.atomix.utils.net.Address;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.mesh.internal.Handshakes;
+import tocsin.mesh.atomix.Handshake.Failure;
+import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
@@ -16,13 +17,13 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /// Carries Atomix's messages over Tocsin's transport. Atomix's own has no client authentication,
 /// and gossips over unencrypted UDP.
@@ -76,9 +77,21 @@ final class WireMessaging implements ManagedMessagingService {
         }
     }
 
-    /// Empty unless the transport is running.
-    Optional<Handshakes> handshakes() {
-        return Optional.ofNullable(wire).map(open -> open.unwrap(Handshakes.class));
+    void identify(String address, Consumer<Handshake> result) {
+        Wire open = wire;
+        if (open != null) {
+            open.identify(
+                    address,
+                    peer -> result.accept(new Identity(peer.name(), peer.address())),
+                    (cause, detail) -> result.accept(new Failure(cause, detail)));
+        }
+    }
+
+    void whenGreeted(Consumer<Identity> listener) {
+        Wire open = wire;
+        if (open != null) {
+            open.whenGreeted(peer -> listener.accept(new Identity(peer.name(), peer.address())));
+        }
     }
 
     boolean supports(String peer, String capability) {

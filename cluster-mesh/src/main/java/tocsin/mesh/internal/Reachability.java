@@ -1,8 +1,10 @@
 package tocsin.mesh.internal;
 
+import tocsin.mesh.UnreachablePeer;
+
 import java.util.List;
 
-/// The peers that run but cannot be reached. `Links.unwrap` provides it. Thread-safe.
+/// The peers that run but cannot be reached. Thread-safe.
 @FunctionalInterface
 public interface Reachability {
     /// For links that do not know why a peer is missing.

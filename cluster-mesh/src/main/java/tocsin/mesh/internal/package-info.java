@@ -1,4 +1,4 @@
-/// What the mesh's packages and the other parts of Tocsin share. This package is not API.
+/// What the mesh offers to the other parts of Tocsin. This package is not API.
 @NullMarked
 package tocsin.mesh.internal;
 

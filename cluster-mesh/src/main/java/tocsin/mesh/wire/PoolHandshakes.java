@@ -2,39 +2,47 @@ package tocsin.mesh.wire;
 
 import io.netty.handler.ssl.NotSslRecordException;
 
-import tocsin.mesh.internal.Handshakes;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.Links.Peer;
+import tocsin.mesh.UnreachablePeer.Cause;
 
 import java.security.cert.CertificateException;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// Reports the handshakes of a [Wire], and classifies those that fail.
-final class PoolHandshakes implements Handshakes {
+final class PoolHandshakes {
     private final ConnectionPool pool;
     private final Trust trust;
-    private volatile Consumer<Identity> listener = _ -> {};
+    private volatile Consumer<Peer> listener = _ -> {};
 
     PoolHandshakes(ConnectionPool pool, Trust trust) {
         this.pool = pool;
         this.trust = trust;
     }
 
-    @Override
-    public CompletableFuture<Result> identify(String address) {
-        return pool.to(address, Lane.MEMBERS)
-                .handle((stream, failure) -> failure == null ? stream.peer() : classify(failure));
+    void identify(String address, Consumer<Peer> answered, BiConsumer<Cause, String> failed) {
+        var _ =
+                pool.to(address, Lane.MEMBERS)
+                        .whenComplete((stream, failure) -> {
+                            if (failure == null) {
+                                answered.accept(stream.peer());
+                            } else {
+                                Failure why = classify(failure);
+                                failed.accept(why.cause(), why.detail());
+                            }
+                        });
     }
 
-    @Override
-    public void whenGreeted(Consumer<Identity> newListener) {
+    void whenGreeted(Consumer<Peer> newListener) {
         listener = newListener;
     }
 
     void greeted(Stream stream) {
         listener.accept(stream.peer());
     }
+
+    private record Failure(Cause cause, String detail) {}
 
     private Failure classify(Throwable failure) {
         Throwable cause = Stream.unwrapped(failure);

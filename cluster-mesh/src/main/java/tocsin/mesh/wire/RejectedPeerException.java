@@ -1,6 +1,6 @@
 package tocsin.mesh.wire;
 
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.UnreachablePeer.Cause;
 
 import java.io.IOException;
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.mesh.internal.Handshakes.Identity;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.Links.Peer;
+import tocsin.mesh.UnreachablePeer.Cause;
 
 import java.io.IOException;
 import java.util.Objects;
@@ -92,9 +92,9 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     /// The member at the other end, once the stream is [#ready].
-    Identity peer() {
+    Peer peer() {
         Message.Greeting greeting = Objects.requireNonNull(theirs);
-        return new Identity(greeting.name(), greeting.address());
+        return new Peer(greeting.name(), greeting.address());
     }
 
     /// Whether the send buffer is full.

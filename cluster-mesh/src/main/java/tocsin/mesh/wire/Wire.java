@@ -18,6 +18,9 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.mesh.Links.Peer;
+import tocsin.mesh.UnreachablePeer.Cause;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -30,6 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /// Sends and receives messages by address. Connections are opened on demand and kept. Messages to a
 /// peer that does not read are dropped, and their senders retry.
@@ -154,11 +159,19 @@ public final class Wire {
         return stream;
     }
 
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
+    /// Finds out who answers at an address, on the membership connection, which it opens if
+    /// necessary. It calls one of the two listeners, which must not block.
     ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(handshakes);
+    /// @param answered gets the member, with the address that it advertises
+    /// @param failed gets the cause and the error message, which may be empty
+    public void identify(
+            String address, Consumer<Peer> answered, BiConsumer<Cause, String> failed) {
+        handshakes.identify(address, answered, failed);
+    }
+
+    /// Sets the listener for each accepted greeting, whichever side dialled. It must not block.
+    public void whenGreeted(Consumer<Peer> greeted) {
+        handshakes.whenGreeted(greeted);
     }
 
     /// Whether this member and the connected peer with this name both announced a capability.

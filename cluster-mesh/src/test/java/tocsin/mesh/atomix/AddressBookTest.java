@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.mesh.internal.Handshakes.Failure;
-import tocsin.mesh.internal.Handshakes.Identity;
-import tocsin.mesh.internal.Handshakes.Result;
+import tocsin.mesh.UnreachablePeer;
+import tocsin.mesh.UnreachablePeer.Cause;
+import tocsin.mesh.atomix.Handshake.Failure;
+import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.internal.Reachability;
-import tocsin.mesh.internal.UnreachablePeer;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
 
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +29,7 @@ final class AddressBookTest {
 
     @Test
     void theCauseIsWhatAnswersAtTheAdvertisedAddress() {
-        Map.<Result, Cause>of(
+        Map.<Handshake, Cause>of(
                         SELF,
                         Cause.LEADS_TO_SELF,
                         C,
@@ -144,7 +143,7 @@ final class AddressBookTest {
         assertThat(snapshot().failed()).isEqualTo(1);
     }
 
-    private void greet(Identity peer, Result atItsAddress, int times) {
+    private void greet(Identity peer, Handshake atItsAddress, int times) {
         for (int i = 0; i < times; i++) {
             pass(3);
             book.greeted(peer, now);

@@ -6,9 +6,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import tocsin.mesh.Links;
-import tocsin.mesh.internal.Reachability;
-import tocsin.mesh.internal.UnreachablePeer;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.UnreachablePeer;
+import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.mesh.wire.Trust;
 import tocsin.ports.FreePort;
@@ -143,7 +142,7 @@ final class AtomixLinksTest {
     }
 
     private static List<UnreachablePeer> unreachable(AtomixLinks links) {
-        return links.unwrap(Reachability.class).orElseThrow().unreachable();
+        return links.unreachable();
     }
 
     private static List<Cause> causes(AtomixLinks links) {

@@ -8,7 +8,7 @@ import io.atomix.utils.net.Address;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.mesh.internal.Handshakes.Identity;
+import tocsin.mesh.atomix.Handshake.Identity;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -14,8 +14,8 @@ import io.netty.handler.ssl.SslHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.mesh.internal.Handshakes;
-import tocsin.mesh.internal.UnreachablePeer.Cause;
+import tocsin.mesh.Links;
+import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
 import tocsin.ports.FreePort;
@@ -419,7 +419,7 @@ final class WireTest {
         Material foreign = material("foreign");
         Trust trust = new Certificates(() -> own);
         String b = member("b", "x", trust);
-        assertThat(identify("x", trust, b)).isEqualTo(new Handshakes.Identity("b", b));
+        assertThat(identify("x", trust, b)).isEqualTo(new Links.Peer("b", b));
         for (String name : List.of("127.0.0.1", "other.example", "my_other")) {
             assertThat(cause("x", new Certificates(() -> expecting(name, own)), b))
                     .as(name)
@@ -433,12 +433,16 @@ final class WireTest {
                 .isEqualTo(Cause.NO_CONNECTION);
     }
 
-    private Handshakes.Result identify(String label, Trust trust, String address) throws Exception {
-        return wire("a", label, trust).unwrap(Handshakes.class).identify(address).get();
+    /// The peer that answers, or why none does.
+    private Object identify(String label, Trust trust, String address) throws Exception {
+        var result = new CompletableFuture<Object>();
+        wire("a", label, trust)
+                .identify(address, result::complete, (cause, _) -> result.complete(cause));
+        return result.get();
     }
 
     private Cause cause(String label, Trust trust, String address) throws Exception {
-        return ((Handshakes.Failure) identify(label, trust, address)).cause();
+        return (Cause) identify(label, trust, address);
     }
 
     private static Material expecting(String serverName, Material of) {

@@ -8,11 +8,11 @@ import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
 import tocsin.promql.source.Patience;
+import tocsin.storage.block.BlockVerifier.Depth;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.BlockIntegrity;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.ValueTest;
 
@@ -36,6 +36,8 @@ import java.util.function.UnaryOperator;
 /// A block open for reading. It needs no closing: its files are unmapped when it is garbage
 /// collected.
 public final class Block {
+    /// The empty file that marks the directory of a damaged block.
+    public static final String DAMAGE_MARKER = "damaged";
 
     /// The cost of reading one index entry, in samples read.
     private static final long SERIES = 200;
@@ -79,7 +81,7 @@ public final class Block {
     /// @throws IOException if it is not a block, or is damaged
     public static Block open(Path folder) throws IOException {
         try {
-            return Files.exists(folder.resolve(BlockIntegrity.MARKER))
+            return Files.exists(folder.resolve(DAMAGE_MARKER))
                     ? recover(folder)
                     : new Block(
                             folder,
@@ -103,13 +105,6 @@ public final class Block {
             tombstones = hadNone ? Optional.of(Tombstones.NONE) : Optional.empty();
         }
         return new Block(folder, meta, index, tombstones, ChunkReader.recover(folder));
-    }
-
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
-    ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(new Integrity());
     }
 
     /// The contents of `meta.json`.
@@ -327,59 +322,70 @@ public final class Block {
         }
     }
 
-    private final class Integrity implements BlockIntegrity {
-        @Override
-        public Optional<IOException> verify(Depth depth) throws IOException {
-            try {
-                BlockVerifier.verify(folder, depth);
-                return Optional.empty();
-            } catch (CorruptDataException | NewerFormatException e) {
-                // Its format was known when it was opened.
-                return Optional.of(e);
-            }
-        }
+    /// Returns the first fault in what reads take on trust: the tables of the index, the time
+    /// range, the tombstones, and that no file is missing or short. It opens the files anew.
+    ///
+    /// @throws IOException for a failure that says nothing about the block
+    public Optional<IOException> verifyStructure() throws IOException {
+        return verify(Depth.STRUCTURE);
+    }
 
-        @Override
-        public void watch(Consumer<IOException> listener) {
-            damageListener = listener;
-        }
+    /// Like [#verifyStructure], for every series and chunk too.
+    public Optional<IOException> verifyContents() throws IOException {
+        return verify(Depth.CONTENTS);
+    }
 
-        @Override
-        public void skipDamage() {
-            skipsDamage = true;
-            chunkFiles = chunkFiles.recovered();
-            index = index.recovered();
+    private Optional<IOException> verify(Depth depth) throws IOException {
+        try {
+            BlockVerifier.verify(folder, depth);
+            return Optional.empty();
+        } catch (CorruptDataException | NewerFormatException e) {
+            // Its format was known when it was opened.
+            return Optional.of(e);
         }
+    }
 
-        @Override
-        public Set<Labels> damagedSeries(
-                List<ValueTest> tests, long fromExclusive, long toInclusive) {
-            var damaged = new HashSet<Labels>();
-            if (!index.hasPostings() && index.all().getCardinality() != meta.stats().series()) {
-                damaged.add(Labels.EMPTY);
-            }
-            try {
-                for (int id : matching(tests, Patience.ENDLESS)) {
-                    BlockSeries series = series(id, UnaryOperator.identity());
-                    if (series == null) {
-                        damaged.add(Labels.EMPTY);
-                    } else if (series.isDamaged(fromExclusive, toInclusive)) {
-                        damaged.add(series.labels());
-                    }
+    /// Sets the listener that a read calls before it fails on damage.
+    public void whenDamaged(Consumer<IOException> listener) {
+        damageListener = listener;
+    }
+
+    /// Makes reads skip what is damaged from now on.
+    public void skipDamage() {
+        skipsDamage = true;
+        chunkFiles = chunkFiles.recovered();
+        index = index.recovered();
+    }
+
+    /// The matching series that have lost samples in a range. Empty labels stand for series whose
+    /// labels are lost too.
+    public Set<Labels> damagedSeries(List<ValueTest> tests, long fromExclusive, long toInclusive) {
+        var damaged = new HashSet<Labels>();
+        if (!index.hasPostings() && index.all().getCardinality() != meta.stats().series()) {
+            damaged.add(Labels.EMPTY);
+        }
+        try {
+            for (int id : matching(tests, Patience.ENDLESS)) {
+                BlockSeries series = series(id, UnaryOperator.identity());
+                if (series == null) {
+                    damaged.add(Labels.EMPTY);
+                } else if (series.isDamaged(fromExclusive, toInclusive)) {
+                    damaged.add(series.labels());
                 }
-            } catch (CorruptDataException _) {
-                damaged.add(Labels.EMPTY);
             }
-            return damaged;
+        } catch (CorruptDataException _) {
+            damaged.add(Labels.EMPTY);
         }
+        return damaged;
+    }
 
-        @Override
-        public Optional<Path> salvage(Path parent, String ulid) throws IOException {
-            if (lostTombstones) {
-                return Optional.empty();
-            }
-            skipDamage(); // It may have spread to the symbols, which reads do not verify.
-            return Compaction.salvage(parent, ulid, Block.this);
+    /// Writes the readable samples to a new block in `parent`. Empty if there are none, or if some
+    /// may have been deleted.
+    public Optional<Path> salvage(Path parent, String ulid) throws IOException {
+        if (lostTombstones) {
+            return Optional.empty();
         }
+        skipDamage(); // It may have spread to the symbols, which reads do not verify.
+        return Compaction.salvage(parent, ulid, this);
     }
 }

@@ -1,6 +1,6 @@
 package tocsin.storage.block;
 
-import tocsin.storage.internal.BlockIntegrity.Depth;
+import tocsin.storage.block.BlockVerifier.Depth;
 import tocsin.storage.internal.Ulid;
 
 import java.io.IOException;

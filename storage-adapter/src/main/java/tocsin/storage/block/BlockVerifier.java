@@ -4,7 +4,6 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.BlockIntegrity.Depth;
 import tocsin.storage.internal.Ulid;
 
 import java.io.IOException;
@@ -18,6 +17,12 @@ import java.util.LongSummaryStatistics;
 /// Verifies the files of a block. `meta.json` has no checksum, so it is compared with the others.
 final class BlockVerifier {
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
+
+    /// How much of a block is verified.
+    enum Depth {
+        STRUCTURE,
+        CONTENTS
+    }
 
     private BlockVerifier() {}
 

@@ -1,4 +1,4 @@
-/// What blocks, the store and replication share about damaged blocks. This package is not API.
+/// The format of block names. This package is not API.
 @NullMarked
 package tocsin.storage.internal;
 

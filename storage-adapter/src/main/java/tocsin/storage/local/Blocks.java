@@ -14,10 +14,7 @@ import tocsin.storage.block.BlockWriter;
 import tocsin.storage.block.Compaction;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.HeadCut;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.BlockDamage.FoundBy;
-import tocsin.storage.internal.BlockIntegrity;
-import tocsin.storage.internal.BlockIntegrity.Depth;
+import tocsin.storage.local.BlockDamage.FoundBy;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -129,7 +126,7 @@ final class Blocks {
     }
 
     private Block watched(Block block) {
-        block.unwrap(BlockIntegrity.class).watch(fault -> report(block, FoundBy.READ, fault));
+        block.whenDamaged(fault -> report(block, FoundBy.READ, fault));
         return block;
     }
 
@@ -154,12 +151,10 @@ final class Blocks {
 
     /// Records the damage in these blocks, and returns whether all are intact. Any thread may call
     /// it.
-    boolean verify(List<Block> blocks, Depth depth, FoundBy occasion) throws IOException {
+    boolean verify(List<Block> blocks, FoundBy occasion) throws IOException {
         for (Block block : blocks) {
             if (!damaged.contains(block)) {
-                block.unwrap(BlockIntegrity.class)
-                        .verify(depth)
-                        .ifPresent(fault -> report(block, occasion, fault));
+                block.verifyContents().ifPresent(fault -> report(block, occasion, fault));
             }
         }
         return blocks.stream().noneMatch(damaged::contains);
@@ -170,7 +165,11 @@ final class Blocks {
         List<Block> all = current.get();
         if (!all.isEmpty()) {
             nextChecked = (nextChecked + 1) % all.size();
-            verify(List.of(all.get(nextChecked)), Depth.STRUCTURE, FoundBy.PERIODIC_CHECK);
+            Block block = all.get(nextChecked);
+            if (!damaged.contains(block)) {
+                block.verifyStructure()
+                        .ifPresent(fault -> report(block, FoundBy.PERIODIC_CHECK, fault));
+            }
         }
     }
 
@@ -210,7 +209,7 @@ final class Blocks {
             Optional<Path> rest =
                     isInIntactBlocks(block.get())
                             ? Optional.empty()
-                            : block.get().unwrap(BlockIntegrity.class).salvage(folder, names.get());
+                            : block.get().salvage(folder, names.get());
             swap(List.of(block.get()), opened(rest));
             changed.accept(block.get().meta().minTime());
         }
@@ -338,7 +337,7 @@ final class Blocks {
                 return;
             }
             try {
-                if (verify(group, Depth.CONTENTS, FoundBy.COMPACTION)) {
+                if (verify(group, FoundBy.COMPACTION)) {
                     replace(group, Compaction.merge(folder, names.get(), group));
                 } else {
                     failedCompactions.inc();
@@ -410,8 +409,7 @@ final class Blocks {
     /// Rewrites the intact blocks that have tombstones.
     void cleanTombstones(Supplier<String> names) throws IOException {
         for (Block block : current.get()) {
-            if (block.hasTombstones()
-                    && verify(List.of(block), Depth.CONTENTS, FoundBy.COMPACTION)) {
+            if (block.hasTombstones() && verify(List.of(block), FoundBy.COMPACTION)) {
                 replace(List.of(block), Compaction.rewrite(folder, names.get(), block));
             }
         }

@@ -18,7 +18,6 @@ import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadCut;
 import tocsin.storage.head.HeadImage.Ends;
-import tocsin.storage.internal.BlockDamage;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;

@@ -9,11 +9,8 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockMeta;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.BlockDamage.FoundBy;
-import tocsin.storage.internal.BlockIntegrity;
-import tocsin.storage.internal.BlockIntegrity.Depth;
 import tocsin.storage.internal.Ulid;
+import tocsin.storage.local.BlockDamage.FoundBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,13 +91,11 @@ final class DamagedBlocks {
     }
 
     private Optional<Block> open(Path path) {
-        Path marker = path.resolve(BlockIntegrity.MARKER);
+        Path marker = path.resolve(Block.DAMAGE_MARKER);
         try {
             Block block = Block.open(path);
             boolean marked = Files.exists(marker);
-            Optional<IOException> fault =
-                    block.unwrap(BlockIntegrity.class)
-                            .verify(marked ? Depth.CONTENTS : Depth.STRUCTURE);
+            Optional<IOException> fault = marked ? block.verifyContents() : block.verifyStructure();
             if (fault.isPresent()) {
                 return openDamaged(path, fault.get());
             }
@@ -161,7 +156,7 @@ final class DamagedBlocks {
                         foundBy,
                         mark(block.folder()),
                         String.valueOf(fault.getMessage())));
-        block.unwrap(BlockIntegrity.class).skipDamage();
+        block.skipDamage();
     }
 
     private void add(BlockDamage damage) {
@@ -177,7 +172,7 @@ final class DamagedBlocks {
 
     /// Returns when the block was first marked.
     private static Optional<Instant> mark(Path block) {
-        Path marker = block.resolve(BlockIntegrity.MARKER);
+        Path marker = block.resolve(Block.DAMAGE_MARKER);
         try {
             if (!Files.exists(marker)) {
                 Files.createFile(marker);

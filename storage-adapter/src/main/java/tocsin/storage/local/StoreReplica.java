@@ -2,10 +2,7 @@ package tocsin.storage.local;
 
 import tocsin.storage.block.Block;
 import tocsin.storage.head.HeadReplica;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.BlockDamage.FoundBy;
-import tocsin.storage.internal.BlockIntegrity.Depth;
-import tocsin.storage.internal.StoreIntegrity;
+import tocsin.storage.local.BlockDamage.FoundBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,11 +66,9 @@ public final class StoreReplica {
         return startedFromSnapshot;
     }
 
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
-    ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(new Integrity());
+    /// The store's damaged blocks.
+    public StoreIntegrity integrity() {
+        return new Integrity();
     }
 
     private final class Integrity implements StoreIntegrity {
@@ -84,12 +79,12 @@ public final class StoreReplica {
 
         @Override
         public void verify(String block, FoundBy occasion) throws IOException {
-            blocks.verify(blocks.named(block).stream().toList(), Depth.CONTENTS, occasion);
+            blocks.verify(blocks.named(block).stream().toList(), occasion);
         }
 
         @Override
         public void verifyAll(FoundBy occasion) throws IOException {
-            blocks.verify(blocks.all(), Depth.CONTENTS, occasion);
+            blocks.verify(blocks.all(), occasion);
         }
 
         @Override

@@ -14,8 +14,6 @@ import tocsin.storage.block.BlockSeries;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadSelector;
 import tocsin.storage.head.MemSeries;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.BlockIntegrity;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -91,9 +89,7 @@ final class StoreSelector implements DamageAwareSelector {
         for (BlockDamage damage : blocks.damaged()) {
             if (damage.maxTime() - 1 > fromExclusive && damage.minTime() <= toInclusive) {
                 blocks.named(damage.block())
-                        .map(block ->
-                                block.unwrap(BlockIntegrity.class)
-                                        .damagedSeries(tests, fromExclusive, toInclusive))
+                        .map(block -> block.damagedSeries(tests, fromExclusive, toInclusive))
                         .orElse(Set.of(Labels.EMPTY))
                         .forEach(labels -> all.add(new DamagedSeries(labels, damage.foundAt())));
             }

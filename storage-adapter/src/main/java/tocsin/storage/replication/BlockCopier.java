@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.durable.NewerFormatException;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.local.BlockDamage;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.replication.Protocol.BlockInfo;
 

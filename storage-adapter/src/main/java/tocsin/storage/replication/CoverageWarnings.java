@@ -5,7 +5,6 @@ import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
-import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
 
 import java.time.Instant;
@@ -52,7 +51,7 @@ public final class CoverageWarnings implements SeriesSource {
 
     private String warning(long since) {
         if (store instanceof LocalStore local
-                && local.replica().unwrap(StoreIntegrity.class).completeSince() == since) {
+                && local.replica().integrity().completeSince() == since) {
             return "results may be incomplete: this member has a damaged block with samples up to "
                     + Instant.ofEpochMilli(since);
         }

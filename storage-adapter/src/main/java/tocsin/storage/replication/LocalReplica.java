@@ -2,8 +2,8 @@ package tocsin.storage.replication;
 
 import tocsin.loop.BlockingScheduler;
 import tocsin.storage.head.HeadReplica;
-import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreIntegrity;
 import tocsin.storage.local.StoreReplica;
 
 import java.io.IOException;
@@ -53,7 +53,7 @@ record LocalReplica(
     }
 
     StoreIntegrity integrity() {
-        return store.unwrap(StoreIntegrity.class);
+        return store.integrity();
     }
 
     HeadReplica head() {

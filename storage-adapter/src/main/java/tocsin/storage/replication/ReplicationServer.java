@@ -6,7 +6,7 @@ import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.BlockDamage.FoundBy;
+import tocsin.storage.local.BlockDamage.FoundBy;
 import tocsin.storage.replication.Protocol.BlockInfo;
 import tocsin.storage.replication.Protocol.CopyPlan;
 import tocsin.storage.replication.Protocol.CopyRequest;

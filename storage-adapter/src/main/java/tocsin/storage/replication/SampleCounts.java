@@ -1,6 +1,6 @@
 package tocsin.storage.replication;
 
-import tocsin.storage.internal.BlockDamage;
+import tocsin.storage.local.BlockDamage;
 import tocsin.storage.replication.Protocol.BlockInfo;
 
 import java.util.List;

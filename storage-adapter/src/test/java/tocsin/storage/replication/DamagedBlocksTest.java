@@ -25,12 +25,12 @@ import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.BlockDamage.FoundBy;
-import tocsin.storage.internal.StoreIntegrity;
+import tocsin.storage.local.BlockDamage;
+import tocsin.storage.local.BlockDamage.FoundBy;
 import tocsin.storage.local.Contents;
 import tocsin.storage.local.DataFolder;
 import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreIntegrity;
 import tocsin.storage.local.StoreSettings;
 
 import java.io.IOException;
@@ -111,7 +111,7 @@ final class DamagedBlocksTest {
     }
 
     private static StoreIntegrity integrity(LocalStore store) {
-        return store.replica().unwrap(StoreIntegrity.class);
+        return store.replica().integrity();
     }
 
     private StoreIntegrity integrity(String member) {

@@ -6,9 +6,9 @@ import org.slf4j.LoggerFactory;
 import tocsin.history.DiskHistory;
 import tocsin.server.cli.backup.ArchiveWriter;
 import tocsin.storage.block.BlockFolders;
-import tocsin.storage.internal.BlockDamage;
-import tocsin.storage.internal.StoreIntegrity;
+import tocsin.storage.local.BlockDamage;
 import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreIntegrity;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,7 +67,7 @@ public record BackupSource(
 
     /// A damaged block is archived with its marker, so a restored member knows of the damage.
     private void verifyBlocks() throws IOException {
-        StoreIntegrity integrity = store.replica().unwrap(StoreIntegrity.class);
+        StoreIntegrity integrity = store.replica().integrity();
         integrity.verifyAll(BlockDamage.FoundBy.BACKUP);
         for (BlockDamage damage : integrity.damaged()) {
             LOG.atWarn()

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 
 import tocsin.mesh.MeshView;
-import tocsin.mesh.internal.UnreachablePeer;
+import tocsin.mesh.UnreachablePeer;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.cli.CliRun;
 import tocsin.server.http.HttpServer;

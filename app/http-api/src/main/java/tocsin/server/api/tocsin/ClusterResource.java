@@ -9,8 +9,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.mesh.MeshView;
+import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.internal.Reachability;
-import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.http.Scoped;

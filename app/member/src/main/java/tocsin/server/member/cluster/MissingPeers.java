@@ -17,6 +17,6 @@ public record MissingPeers(Links links) {
     }
 
     Reachability reachability() {
-        return links.unwrap(Reachability.class).orElse(Reachability.UNKNOWN);
+        return links::unreachable;
     }
 }

@@ -20,8 +20,8 @@ import tocsin.server.member.environment.StartException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.RemoteWriteReceiver;
-import tocsin.storage.internal.StoreIntegrity;
 import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreIntegrity;
 import tocsin.storage.otlp.OtlpMetrics;
 import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.replication.ReplicationSettings;
@@ -179,7 +179,7 @@ public final class SampleIngestion implements SampleCoverage {
     }
 
     private StoreIntegrity integrity() {
-        return store.replica().unwrap(StoreIntegrity.class);
+        return store.replica().integrity();
     }
 
     /// The progress of catching up; empty if samples are not replicated.

@@ -37,7 +37,17 @@ class ReleasedSurfaceIT {
     private static final Map<String, String> NEW_TYPES =
             Map.of(
                     "tocsin.mesh.ClusterClock",
-                    "loops need it before the Mesh that corrects it can be created");
+                    "loops need it before the Mesh that corrects it can be created",
+                    "tocsin.mesh.UnreachablePeer",
+                    "Links report it to the mesh and the application",
+                    "tocsin.mesh.UnreachablePeer$Cause",
+                    "part of UnreachablePeer",
+                    "tocsin.storage.local.StoreIntegrity",
+                    "replication and backups are given only a LocalStore, and need its damage",
+                    "tocsin.storage.local.BlockDamage",
+                    "StoreIntegrity reports it",
+                    "tocsin.storage.local.BlockDamage$FoundBy",
+                    "part of BlockDamage");
 
     @TempDir static Path offline;
     private static Build build;

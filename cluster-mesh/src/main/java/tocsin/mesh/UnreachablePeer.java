@@ -1,4 +1,4 @@
-package tocsin.mesh.internal;
+package tocsin.mesh;
 
 import java.time.Duration;
 import java.util.Locale;

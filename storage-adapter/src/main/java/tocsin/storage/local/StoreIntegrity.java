@@ -1,4 +1,4 @@
-package tocsin.storage.internal;
+package tocsin.storage.local;
 
 import tocsin.rules.SampleCoverage;
 
@@ -21,6 +21,7 @@ public interface StoreIntegrity extends SampleCoverage {
     /// readable samples stay.
     void setAside(BlockDamage damage, Instant now) throws IOException;
 
+    /// Whether the block with this name is known to be damaged.
     default boolean isDamaged(String block) {
         return damaged().stream().anyMatch(damage -> damage.block().equals(block));
     }

@@ -1,4 +1,4 @@
-package tocsin.storage.internal;
+package tocsin.storage.local;
 
 import java.time.Instant;
 import java.util.Optional;
@@ -31,6 +31,7 @@ public record BlockDamage(
         PEER_REQUEST
     }
 
+    /// Whether any of its files gives its time range.
     public boolean hasKnownRange() {
         return minTime != Long.MIN_VALUE;
     }
