@@ -189,6 +189,32 @@ class ArchitectureTest {
         assertThat(used).containsExactlyInAnyOrder(entries.split(" "));
     }
 
+    /// A released class cannot delegate to an `internal` one that uses the types of its package:
+    /// that would be a cycle. So whoever holds such a class unwraps it once, and passes the result
+    /// on.
+    @Test
+    void eachReleasedFacadeIsUnwrappedOnlyWhereItIsMet() {
+        var callers = new TreeSet<String>();
+        for (JavaClass type : CLASSES) {
+            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
+                if (access.getTarget()
+                        .getFullName()
+                        .matches("tocsin\\..*\\.unwrap\\(java.lang.Class\\)")) {
+                    callers.add(type.getSimpleName() + "." + access.getOrigin().getName());
+                }
+            }
+        }
+        assertThat(callers)
+                .containsExactlyInAnyOrder(
+                        "PipelinePart.<init>",
+                        "VirtualPipeline.<init>",
+                        "AlertPipeline.<init>",
+                        "Notifications.<init>",
+                        "Integration.followUp",
+                        "IntegrationFollowUp.of",
+                        "ObservedNotifier.unwrap");
+    }
+
     @Test
     void packagesHaveNoCycles() {
         slices().matching("tocsin.(**)").should().beFreeOfCycles().check(CLASSES);

@@ -7,9 +7,6 @@ import java.util.List;
 /// The peers that run but cannot be reached. Thread-safe.
 @FunctionalInterface
 public interface Reachability {
-    /// For links that do not know why a peer is missing.
-    Reachability UNKNOWN = List::of;
-
     /// The peers, sorted by address. One that is down or behind a partition is not among them.
     List<UnreachablePeer> unreachable();
 
