@@ -58,6 +58,11 @@ public final class AlertStore {
         /// @param before the previous version, if any
         default void arrived(@Nullable Alert before, Alert posted) {}
 
+        /// A version that a peer wrote is about to be merged.
+        ///
+        /// @param before the previous version, if any
+        default void replicated(@Nullable Alert before, Alert version) {}
+
         /// A limit rejected a new alert that was posted to this member.
         default void rejected(Alert posted, Reason reason, String message) {}
 
@@ -356,6 +361,9 @@ public final class AlertStore {
         if (after.isPresent()) {
             boolean here = key.source().equals(self);
             Alert old = get(key.alert());
+            if (!here) {
+                listeners.forEach(listener -> listener.replicated(old, after.get()));
+            }
             Tracked entry = set(key, after.get());
             // A sender posts its resolution to every member, and each may store a copy.
             if (here || old == null || !repeatsResolution(old, entry.alert())) {

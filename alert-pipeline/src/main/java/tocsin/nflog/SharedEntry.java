@@ -134,6 +134,7 @@ public record SharedEntry(
         firing.removeIf(id ->
                 versions.stream()
                         .noneMatch(each -> !each.at().isBefore(recently) && each.awaits(id)));
+        firing.removeAll(markedUnsent(versions));
         Set<Fingerprint> needsResolution = unresolved(versions, LogEntry::awaited, skew);
         needsResolution.removeAll(firing);
         Set<Fingerprint> resolvedWhileMuted =
@@ -152,6 +153,18 @@ public record SharedEntry(
                         .orElseThrow();
         return new LogEntry(
                 latest.at(), firing, resolved, needsResolution, latest.receiverData(), expiresAt);
+    }
+
+    /// Members can mark different alerts of the last notification as unsent at once. All marks
+    /// count.
+    private static Set<Fingerprint> markedUnsent(List<LogEntry> versions) {
+        Instant last = Collections.max(versions, Comparator.comparing(LogEntry::at)).at();
+        List<LogEntry> copies = versions.stream().filter(each -> each.at().equals(last)).toList();
+        return copies.size() == 1
+                ? Set.of()
+                : copies.stream()
+                        .flatMap(each -> each.carriedOver().stream())
+                        .collect(Collectors.toSet());
     }
 
     /// The alerts that some version lists and that none resolves more than a margin later.

@@ -554,7 +554,6 @@ public final class AlertPipeline {
             @Override
             public void arrived(@Nullable Alert before, Alert posted) {
                 input.arrived(before, posted);
-                returning.arrived(before, posted);
             }
 
             @Override

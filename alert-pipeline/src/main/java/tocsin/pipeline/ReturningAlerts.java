@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
+import tocsin.alerts.Tracked;
 import tocsin.duration.internal.Instants;
 import tocsin.incident.internal.Continuity;
 import tocsin.incident.internal.Continuity.Evidence;
@@ -21,12 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Asks [Continuity] about the alerts that this member gets after an outage or a restore. Only the
-/// arrival shows when an alert was last heard of: afterwards the store has merged the two versions.
+/// Asks [Continuity] about the alerts that this member gets, from a sender or a peer, after an
+/// outage or a restore. Only the arrival shows when an alert was last heard of: afterwards the
+/// store has merged the two versions.
 ///
 /// A member that starts gets alerts before it has the state of its peers, so it decides later.
 /// Confined to the pipeline's loop.
-final class ReturningAlerts {
+final class ReturningAlerts implements AlertStore.Listener {
     private final EventLoop loop;
     private final Peers peers;
     private final AlertStore alerts;
@@ -35,8 +37,19 @@ final class ReturningAlerts {
     private final Map<Fingerprint, Arrival> undecided = new LinkedHashMap<>();
     private boolean open;
 
+    private enum Origin {
+        SENDER,
+        PEER,
+        HOLD
+    }
+
     /// @param lastHeard when it was last known to fire; empty if this member had no version of it
-    private record Arrival(Alert alert, Optional<Instant> lastHeard, boolean wasHeld) {}
+    private record Arrival(Alert alert, Optional<Instant> lastHeard, Origin origin) {
+        /// The first version that a peer sends to an empty member can be that of the backup.
+        Arrival followedBy(Arrival next) {
+            return lastHeard.isEmpty() ? next : new Arrival(next.alert, lastHeard, next.origin);
+        }
+    }
 
     ReturningAlerts(
             EventLoop loop,
@@ -49,6 +62,7 @@ final class ReturningAlerts {
         this.alerts = alerts;
         this.outages = outages;
         this.delivery = delivery;
+        alerts.listen(this);
     }
 
     void open() {
@@ -57,19 +71,35 @@ final class ReturningAlerts {
         peers.watch(() -> loop.surely(this::decide));
     }
 
-    /// Call it before the store merges `posted` into `known`.
-    void arrived(@Nullable Alert known, Alert posted) {
+    @Override
+    public void changed(Tracked alert, boolean here) {
+        // The versions have been merged by now.
+    }
+
+    @Override
+    public void replicated(@Nullable Alert known, Alert version) {
+        note(known, version, Origin.PEER);
+    }
+
+    @Override
+    public void arrived(@Nullable Alert known, Alert posted) {
+        note(known, posted, Origin.SENDER);
+    }
+
+    private void note(@Nullable Alert known, Alert posted, Origin origin) {
         if (posted.isResolved(loop.now())) {
             return;
         }
         if (known == null) {
-            add(new Arrival(posted, Optional.empty(), false));
+            add(new Arrival(posted, Optional.empty(), origin));
         } else if (known.isResolved(loop.now()) || !posted.startsAt().equals(posted.updatedAt())) {
             // An alert without a start gets its time of arrival, so its refresh shows nothing.
             Instant lastHeard =
                     Instants.later(
                             known.startsAt(), Instants.earlier(known.updatedAt(), known.endsAt()));
-            add(new Arrival(posted, Optional.of(lastHeard), false));
+            if (Continuity.isNew(posted, lastHeard, Evidence.OUTAGE)) {
+                add(new Arrival(posted, Optional.of(lastHeard), origin));
+            }
         }
     }
 
@@ -77,8 +107,8 @@ final class ReturningAlerts {
     ///
     /// @param heldEnd the end that it would have got
     void holdEnded(Alert alert, Instant heldEnd) {
-        undecided.remove(alert.fingerprint());
-        add(new Arrival(alert, Optional.of(heldEnd), true));
+
+        add(new Arrival(alert, Optional.of(heldEnd), Origin.HOLD));
     }
 
     private void add(Arrival arrival) {
@@ -88,7 +118,7 @@ final class ReturningAlerts {
         if (undecided.isEmpty()) {
             loop.surely(this::decide);
         }
-        undecided.putIfAbsent(arrival.alert().fingerprint(), arrival);
+        undecided.merge(arrival.alert().fingerprint(), arrival, Arrival::followedBy);
     }
 
     private boolean isInformed() {
@@ -116,9 +146,16 @@ final class ReturningAlerts {
         Evidence evidence =
                 !outage.restored()
                         ? Evidence.OUTAGE
-                        : arrival.wasHeld() ? Evidence.HELD_IN_BACKUP : Evidence.RESTORE;
+                        : arrival.origin() == Origin.HOLD
+                                ? Evidence.HELD_IN_BACKUP
+                                : Evidence.RESTORE;
         Alert alert = arrival.alert();
-        if (known.isAfter(outage.until()) || !Continuity.isNew(alert, known, evidence)) {
+        // This member may have stopped before its peers did.
+        boolean isOldVersion =
+                arrival.origin() == Origin.PEER && alert.updatedAt().isBefore(outage.until());
+        if (known.isAfter(outage.until())
+                || isOldVersion
+                || !Continuity.isNew(alert, known, evidence)) {
             return Optional.empty();
         }
         // Peers may have heard of an unknown alert since. Then nothing of it is older than the

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -103,6 +104,48 @@ final class NewIncidentTest {
         assertThat(target().pipeline().acks().all()).isEmpty();
     }
 
+    @Test
+    void aFlapThatOneMemberMissedBeforeAnOutageIsNoNewIncident() throws IOException {
+        begin();
+        cluster.crash("c");
+        flap("Flaps 1");
+        run(3);
+        suffer(Fault.OUTAGE, Duration.ofHours(1));
+        cluster.startAll();
+        cluster.time.advance(Duration.ofSeconds(10));
+        run(3);
+        assertThat(sent).isEmpty();
+    }
+
+    /// Behind a load balancer, each member gets other alerts of the group, and at the same moment.
+    @ParameterizedTest
+    @CsvSource({
+        "OUTAGE, PT21H, 0",
+        "OUTAGE, PT21H, 30",
+        "RESTORE, PT21H, 0",
+        "RESTORE, PT21H, 30",
+        "RESTORE, PT1M, 0",
+        "RESTORE, PT1M, 30"
+    })
+    void membersThatBeginIncidentsAtOnceUndoNone(Fault fault, Duration length, int delay)
+            throws IOException {
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, OWN, "groups: []");
+        cluster.setup.deliverTo((_, each) -> sent.add(each.receiver()));
+        start();
+        fire("Down a", "Down b", "Down c");
+        run(2);
+        sent.clear();
+        suffer(fault, length);
+        cluster.startAll();
+        cluster.time.advance(Duration.ofSeconds(delay));
+        Instant start = cluster.time.now().minusSeconds(2);
+        cluster.live()
+                .forEach((name, member) ->
+                        post(member, "Down " + name, start, Duration.ofMinutes(4)));
+        cluster.time.advance(Duration.ofMinutes(3));
+        assertThat(sent).containsOnly("pager");
+    }
+
     private void begin() {
         cluster.setup.configuration = SimSetup.configuration(ROUTES, OWN, RULES);
         cluster.setup.deliverTo((_, each) ->
@@ -193,8 +236,12 @@ final class NewIncidentTest {
     }
 
     private void post(String name, Instant start, Duration lifetime) {
+        post(target(), name, start, lifetime);
+    }
+
+    private static void post(SimMember member, String name, Instant start, Duration lifetime) {
         var _ =
-                target().post(now ->
+                member.post(now ->
                         new Alert(
                                 labels(name),
                                 Labels.EMPTY,
