@@ -22,7 +22,7 @@ public record SourceReport(List<Source> sources, List<SourceProblem> problems) {
         /// It is overdue, but this member has not been able to receive for the whole timeout.
         WAITING,
         SILENT,
-        /// It sends no `up` and is not expected, or the timeout is off.
+        /// It sends no `up` and is not expected, the timeout is off, or its silence needs no alert.
         UNWATCHED,
         /// No entry of `per_source` allows it.
         EXCLUDED;

@@ -108,6 +108,14 @@ public record Configuration(
                 ownText);
     }
 
+    /// The groups that have rules, and are not in shadow mode.
+    public List<RuleGroupSpec> liveRules() {
+        return rules.stream()
+                .filter(group -> !group.rules().isEmpty())
+                .filter(group -> own.shadowRules().filter(all -> all.isShadow(group)).isEmpty())
+                .toList();
+    }
+
     /// Whom its receivers reach, without overrides and the events of calendars.
     public Reach reach() {
         return ConfiguredReach.offline(

@@ -73,7 +73,7 @@ final class SilentSourceAlerts {
                             + " lack of samples. Check the Prometheus and its remote write. If it"
                             + " is gone for good, "
                                 + (source.isEmpty()
-                                        ? "set evaluation.source_timeout to 0s."
+                                        ? "remove the rules that read its samples."
                                         : "exclude it in evaluation.per_source."),
                         LAST_SAMPLE,
                         time.orElse("unknown")),
@@ -91,6 +91,10 @@ final class SilentSourceAlerts {
 
     boolean isFiring(Labels source) {
         return firing.containsKey(source);
+    }
+
+    Optional<Instant> firingSince(Labels source) {
+        return Optional.ofNullable(firing.get(source)).map(Alert::startsAt);
     }
 
     /// The last sample before a source fell silent, to the second.

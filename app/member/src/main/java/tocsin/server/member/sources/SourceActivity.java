@@ -43,8 +43,12 @@ final class SourceActivity implements AutoCloseable {
     /// The pause between two looks at all series is this, or a millisecond for each series.
     private static final long SCAN_PAUSE = 30_000;
 
+    /// A member scrapes itself while it still waits for its peers.
+    private static final long START_UP = Duration.ofMinutes(2).toMillis();
+
     private final SeriesSource store;
     private final Labels source;
+    private final long followedSince;
     private final SeriesSource.Selector up;
     private final SampleBuffer buffer = new SampleBuffer();
 
@@ -68,6 +72,7 @@ final class SourceActivity implements AutoCloseable {
                         Stream.concat(Stream.of(UP), SourceSeries.matchersOf(source).stream())
                                 .toList());
         this.heardAt = now;
+        this.followedSince = now;
     }
 
     /// Whether an `up` is that of a member's scrape of itself, which has no further label.
@@ -213,6 +218,16 @@ final class SourceActivity implements AutoCloseable {
                         .sorted()
                         .toArray();
         return gaps[gaps.length / 2];
+    }
+
+    /// Whether a member scraped itself after a time, and before this one began to follow the
+    /// source.
+    boolean wasRunningAfter(Instant time) throws SourceException {
+        long from = time.toEpochMilli();
+        long to = followedSince - START_UP;
+        try (var own = store.prepare(List.of(UP, Matcher.equal("job", OWN_JOB)))) {
+            return from < to && newestOf(own.select(from, to).series(), from, to) > from;
+        }
     }
 
     boolean hasUp() {

@@ -4,6 +4,7 @@ import tocsin.config.TocsinFile;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
+import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.internal.group.SourceDirectory.Liveness;
@@ -27,8 +28,8 @@ import java.util.function.BooleanSupplier;
 /// Decides which sources are silent. Every member does so by itself, from its stored samples.
 ///
 /// A source is watched if it has sent `up` or is expected. It is silent once this member has been
-/// able to receive for the whole timeout, and has got no newer sample. It stays so until it sends
-/// again or is retired, also when the store has forgotten it.
+/// able to receive for the whole timeout, and has got no newer sample. [#needsAlert] says which
+/// silences are reported. The alert goes on when the store has forgotten the source.
 ///
 /// One thread calls [#check]; any may read the results.
 final class SourceMonitor {
@@ -38,11 +39,15 @@ final class SourceMonitor {
     /// The longest time for which the alert outlasts its cause.
     private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
+    /// With the timeout and [#MAX_WAIT], this is under an hour.
+    private static final Duration GONE_AFTER = Duration.ofMinutes(50);
+
     private static final int MAX_EXCLUDED = 50;
 
     private final LocalStore store;
     private final SilentSourceAlerts alerts;
     private final Duration retained;
+    private final SourceReaders readers;
 
     /// Sources with fewer labels come first, so that theirs is the one alert about a server.
     private final Map<Labels, SourceActivity> followed =
@@ -76,7 +81,9 @@ final class SourceMonitor {
             Optional<Duration> delay) {}
 
     /// @param retention that of the store
-    SourceMonitor(LocalStore store, SilentSourceAlerts alerts, Duration retention) {
+    SourceMonitor(
+            LocalStore store, SilentSourceAlerts alerts, Duration retention, ParserOptions syntax) {
+        this.readers = new SourceReaders(store, syntax);
         this.store = store;
         this.alerts = alerts;
         this.retained =
@@ -182,10 +189,7 @@ final class SourceMonitor {
         Instant now = at.now();
         boolean isWatched =
                 !setting.isOff()
-                        && (activity.hasUp()
-                                || alerts.isFiring(source)
-                                || at.config().perSource().stream()
-                                        .anyMatch(entry -> entry.expected().contains(source)));
+                        && (activity.hasUp() || alerts.isFiring(source) || isExpected(source, at));
         if ((isWatched || !source.isEmpty()) && isOverdue(activity, setting, now)) {
             activity.scan(at.found().written(), now.toEpochMilli());
         }
@@ -216,10 +220,46 @@ final class SourceMonitor {
                     last,
                     activity.delay());
         }
-        alerts.silent(source, last, now);
+        boolean needsAlert = needsAlert(source, activity, last.orElse(now), at);
+        if (needsAlert) {
+            alerts.silent(source, last, now);
+        }
         boolean isDead = last.filter(now.minus(setting.ofWatchdog())::isBefore).isEmpty();
         return new Status(
-                State.SILENT, isDead ? Liveness.DEAD : Liveness.UNKNOWN, last, activity.delay());
+                needsAlert ? State.SILENT : State.UNWATCHED,
+                isDead ? Liveness.DEAD : Liveness.UNKNOWN,
+                last,
+                activity.delay());
+    }
+
+    private static boolean isExpected(Labels source, Situation at) {
+        return at.config().perSource().stream()
+                .anyMatch(entry -> entry.expected().contains(source));
+    }
+
+    /// A silence matters if a live rule reads the source. Unless the source is expected, it may be
+    /// gone on purpose: one of several is reported only for a while, and one that an earlier
+    /// process left unreported stays so.
+    private boolean needsAlert(Labels source, SourceActivity activity, Instant last, Situation at)
+            throws SourceException {
+        if (isExpected(source, at)) {
+            return at.found().files().getOrDefault(source, Set.of()).isEmpty()
+                    || readers.isRead(source, last, at);
+        }
+        Optional<Instant> firing = alerts.firingSince(source);
+        Duration timeout = timeout(activity, at.config().sourceTimeout());
+        boolean isGone =
+                !source.isEmpty()
+                        && firing.orElse(activity.heardAt().plus(timeout))
+                                .plus(GONE_AFTER)
+                                .isBefore(at.now());
+        // Only the member's own pipeline remembers an alert across a restart.
+        boolean wasUnreported =
+                firing.isEmpty()
+                        && activity.delay().isEmpty()
+                        && at.config().own().outgoing().alerting().ownPipeline()
+                        && activity.wasRunningAfter(last.plus(timeout.multipliedBy(2)));
+        return !isGone && !wasUnreported && readers.isRead(source, last, at);
     }
 
     /// Until a sample has been seen to arrive, only the age of the newest one is known.

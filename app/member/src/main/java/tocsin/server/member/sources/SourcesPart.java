@@ -74,7 +74,9 @@ public final class SourcesPart {
         cluster = with.mesh().cluster(with.store().loop());
         sources = new Sources(store);
         alerts = new SilentSourceAlerts(with.alerts(), settings.externalUrl());
-        monitor = new SourceMonitor(store, alerts, settings.store().retention());
+        monitor =
+                new SourceMonitor(
+                        store, alerts, settings.store().retention(), settings.query().syntax());
         problems = new SourceProblems(store);
         with.store().sources().judgeBy(monitor::liveness);
         new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());

@@ -1,0 +1,97 @@
+package tocsin.server.member.sources;
+
+import tocsin.config.Storages;
+import tocsin.config.internal.PerSource;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.promql.Selectors;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds out whether a live rule reads the samples of a source. Not thread-safe.
+
+final class SourceReaders {
+    /// The series of a source are those from this time before its last sample.
+    private static final Duration WINDOW = Duration.ofHours(1);
+
+    private final SeriesSource store;
+    private final ParserOptions syntax;
+    private final Map<Labels, Answer> answers = new HashMap<>();
+
+    private record Answer(List<RuleGroupSpec> groups, Instant lastSample, boolean isRead) {}
+
+    SourceReaders(SeriesSource store, ParserOptions syntax) {
+        this.store = store;
+        this.syntax = syntax;
+    }
+
+    /// A rule that is copied for the source counts even if it reads no series. Blocks.
+    boolean isRead(Labels source, Instant lastSample, SourceMonitor.Situation at)
+            throws SourceException {
+        List<RuleGroupSpec> groups =
+                at.config().liveRules().stream()
+                        .filter(group ->
+                                at.config().own().storages().of(group).equals(Storages.LOCAL))
+                        .toList();
+        answers.keySet().removeIf(each -> !each.isEmpty() && !at.found().files().containsKey(each));
+        Answer answer = answers.get(source);
+        if (answer == null
+                || !answer.lastSample().equals(lastSample)
+                || !answer.groups().equals(groups)) {
+            answer = new Answer(groups, lastSample, search(groups, source, lastSample, at));
+            answers.put(source, answer);
+        }
+        return answer.isRead();
+    }
+
+    private boolean search(
+            List<RuleGroupSpec> groups, Labels source, Instant last, SourceMonitor.Situation at)
+            throws SourceException {
+        var selectors = new HashSet<List<Matcher>>();
+        for (RuleGroupSpec group : groups) {
+            Optional<PerSource> entry = PerSource.of(at.config().perSource(), group);
+            if (entry.isEmpty()) {
+                group.rules().stream()
+                        .flatMap(rule ->
+                                Selectors.of(Parser.parse(rule.expression(), syntax)).stream())
+                        .forEach(each ->
+                                selectors.add(
+                                        group.readScope()
+                                                .map(team -> team.confine(each))
+                                                .orElse(each)));
+            } else if (entry.get().allows(source)) {
+                return true;
+            }
+        }
+        List<Matcher> sent =
+                SourceActivity.sentBy(source, SourceActivity.notIn(at.found().written()));
+        for (List<Matcher> selector : selectors) {
+            if (hasSeries(Stream.concat(selector.stream(), sent.stream()).toList(), last)) {
+                return true;
+            }
+        }
+        // Once the samples have passed their retention, any selector may have read them.
+        return !selectors.isEmpty() && !hasSeries(sent, last);
+    }
+
+    private boolean hasSeries(List<Matcher> matchers, Instant last) throws SourceException {
+        try (SeriesSource.Selector selector = store.prepare(matchers)) {
+            return !selector.select(
+                            last.minus(WINDOW).toEpochMilli(), last.plusSeconds(1).toEpochMilli())
+                    .series()
+                    .isEmpty();
+        }
+    }
+}

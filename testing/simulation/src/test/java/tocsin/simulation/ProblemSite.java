@@ -1,0 +1,179 @@
+package tocsin.simulation;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
+import tocsin.notify.Notification;
+import tocsin.notify.Receiver;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Whole members with the usual routes and default timers, and with senders and receivers that a
+/// test can break.
+
+final class ProblemSite implements AutoCloseable {
+    static final String ROUTES =
+            """
+            route:
+              receiver: nobody
+              group_by: [alertname]
+              routes:
+                - {matchers: [alertname=Watchdog], receiver: switch, group_interval: 1m, repeat_interval: 1m}
+                - {matchers: [team=shop], receiver: shop}
+                - {matchers: [severity=critical], receiver: pager}
+                - {matchers: [severity=warning], receiver: chat}
+            receivers:
+              - {name: nobody}
+              - {name: pager, webhook_configs: [{url: 'http://pager.invalid'}]}
+              - {name: chat, webhook_configs: [{url: 'http://chat.invalid'}]}
+              - {name: shop, webhook_configs: [{url: 'http://shop.invalid'}]}
+              - {name: boss, webhook_configs: [{url: 'http://boss.invalid'}]}
+              - {name: switch, webhook_configs: [{url: 'http://switch.invalid'}]}
+            inhibit_rules:
+              - {source_matchers: [severity=critical], target_matchers: [severity=warning], equal: [alertname]}
+            """;
+    static final String NO_RULES = "groups: []";
+    private static final Duration STEP = Duration.ofSeconds(30);
+
+    final SimCluster cluster;
+
+    /// The responses of the receivers that fail.
+    final Map<String, Delivery> broken = new HashMap<>();
+
+    /// What senders send at each step.
+    final Map<Labels, Double> series = new TreeMap<>();
+
+    final Set<Labels> posted = new TreeSet<>();
+
+    /// The last delivered alert of each name.
+    final Map<String, Alert> delivered = new HashMap<>();
+
+    private final List<String> news = new ArrayList<>();
+
+    ProblemSite(int members, String routes, String own, String rules) {
+        cluster = new SimCluster(new SplittableRandom(1), members);
+        cluster.setup.configuration = SimSetup.configuration(routes, own, rules);
+        List<Integration> webhook = List.of(new Integration("webhook", 0, true, this::receive));
+        cluster.setup.notifiers =
+                (_, routing) ->
+                        routing.pipeline()
+                                .withReceivers(
+                                        routing.pipeline().receivers().stream()
+                                                .map(each ->
+                                                        each.integrations().isEmpty()
+                                                                ? each
+                                                                : new Receiver(
+                                                                        each.name(), webhook))
+                                                .toList());
+        cluster.startAll();
+        pass(1);
+    }
+
+    static String rule(String name, String expression) {
+        return "groups: [{name: site, rules: [{alert: %s, expr: '%s', labels: {severity: critical}}]}]"
+                .formatted(name, expression);
+    }
+
+    private Delivery receive(Notification sent) {
+        if (broken.containsKey(sent.receiver())) {
+            return broken.get(sent.receiver());
+        }
+        for (Alert alert : sent.alerts()) {
+            delivered.put(alert.name(), alert);
+            if (alert.name().startsWith("Tocsin")) {
+                news.add(
+                        sent.receiver()
+                                + (alert.isResolved(sent.now()) ? " -" : " +")
+                                + alert.name());
+            }
+        }
+        return new Delivery.Delivered(Map.of(), "ok");
+    }
+
+    SimMember first() {
+        return cluster.live().values().iterator().next();
+    }
+
+    void reload(String routes, String own, String rules) {
+        cluster.setup.configuration = SimSetup.configuration(routes, own, rules);
+        cluster.live().values().forEach(SimMember::reload);
+    }
+
+    /// Begins to send a metric for two targets of a site.
+    void scrape(String site, String metric) {
+        for (String target : List.of("1", "2")) {
+            series.put(
+                    Labels.of(
+                            "__name__",
+                            metric,
+                            "cluster",
+                            site,
+                            "job",
+                            "node",
+                            "instance",
+                            site + target),
+                    1.0);
+        }
+    }
+
+    void stopScraping(String site) {
+        series.keySet().removeIf(labels -> labels.get("cluster").equals(site));
+    }
+
+    /// Lets time pass, and returns the built-in alerts that were delivered, such as `chat
+    /// +TocsinSourceSilent`.
+    List<String> pass(int minutes) {
+        news.clear();
+        for (long i = Duration.ofMinutes(minutes).dividedBy(STEP); i > 0; i--) {
+            cluster.live().values().stream()
+                    .filter(SimMember::isListening)
+                    .findFirst()
+                    .ifPresent(this::sendTo);
+            cluster.time.advance(STEP);
+        }
+        return List.copyOf(news);
+    }
+
+    private void sendTo(SimMember member) {
+        long millis = cluster.time.now().toEpochMilli();
+        var _ =
+                member.write(
+                        series.entrySet().stream()
+                                .map(each -> new Sample(each.getKey(), millis, each.getValue()))
+                                .toList());
+        for (Labels labels : posted) {
+            var _ =
+                    member.post(now ->
+                            new Alert(
+                                    labels,
+                                    Labels.EMPTY,
+                                    now,
+                                    now.plusSeconds(240),
+                                    now,
+                                    "",
+                                    false));
+        }
+    }
+
+    /// Stops all members for a while.
+    void downtime(int minutes) {
+        cluster.names().forEach(cluster::crash);
+        pass(minutes);
+        cluster.startAll();
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}
