@@ -312,3 +312,26 @@ tests:
           - exp_labels: {job: tocsin, severity: warning}
             exp_annotations: {summary: "A change of the configuration has left firing alerts without any integration.", runbook: "docs/guides/monitoring.md#tocsinalertsleftwithoutintegration"}
       - {alertname: TocsinAlertsLeftWithoutIntegration, eval_time: 75m, exp_alerts: []}
+
+  - name: a cause that a built-in alert reports raises no second alert
+    interval: 1m
+    input_series:
+      - {series: 'alertmanager_cluster_failed_peers{job="tocsin", instance="a"}', values: 1x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="peer_lost", state="firing"}', values: 1x60}
+      - {series: 'tocsin_mesh_clock_skew_seconds{job="tocsin", instance="a"}', values: 600x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="clock_skewed", state="firing"}', values: 1x60}
+      - {series: 'alertmanager_config_last_reload_successful{job="tocsin", instance="a"}', values: 0x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="config_invalid", state="firing"}', values: 1x60}
+      - {series: 'prometheus_rule_evaluation_failures_total{job="tocsin", instance="a"}', values: 0+1x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="rule_failing", state="firing"}', values: 1x60}
+      - {series: 'tocsin_alerts_left_without_integration_total{job="tocsin", instance="a"}', values: 0x9 3x50}
+      - {series: 'tocsin_problems{job="tocsin", kind="alerts_unrouted", state="firing"}', values: 1x60}
+      - {series: 'tocsin_log_refused{job="tocsin", instance="a"}', values: 1x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="disk_failing", state="firing"}', values: 1x60}
+      - {series: 'alertmanager_notification_requests_failed_total{job="tocsin"}', values: 0+1x60}
+      - {series: 'alertmanager_notification_requests_total{job="tocsin"}', values: 0+1x60}
+      - {series: 'tocsin_outbox_entries{job="tocsin", state="pending"}', values: 1x60}
+      - {series: 'tocsin_outbox_entries{job="tocsin", state="dead"}', values: 1x60}
+      - {series: 'tocsin_problems{job="tocsin", kind="receiver_failing", state="firing"}', values: 1x60}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname!="TocsinHeartbeat"}', eval_time: 40m, exp_samples: []}

@@ -1,4 +1,5 @@
 # Alerts on Tocsin itself, for Tocsin or Prometheus. Each links to its runbook on a live member, or else names it in the manual.
+# Those that read tocsin_problems stay quiet while a built-in alert reports the same cause.
 groups:
   - name: tocsin
     rules:
@@ -18,7 +19,9 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemberrestarting'
 
       - alert: TocsinPeerUnreachable
-        expr: alertmanager_cluster_failed_peers{job="tocsin"} > 0
+        expr: |
+          alertmanager_cluster_failed_peers{job="tocsin"} > 0
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind="peer_lost", state!="quiet"}
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -26,7 +29,9 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinpeerunreachable'
 
       - alert: TocsinClockWrong
-        expr: min without (peer) (abs(tocsin_mesh_clock_skew_seconds{job="tocsin"})) > 60
+        expr: |
+          min without (peer) (abs(tocsin_mesh_clock_skew_seconds{job="tocsin"})) > 60
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind="clock_skewed", state!="quiet"}
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -50,7 +55,9 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinsamplesincomplete'
 
       - alert: TocsinReloadFailed
-        expr: alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0
+        expr: |
+          (alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0)
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind="config_invalid", state="firing"}
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -86,6 +93,7 @@ groups:
           rate(alertmanager_notification_requests_failed_total{job="tocsin"}[15m])
           / rate(alertmanager_notification_requests_total{job="tocsin"}[15m]) > 0.25
           and on (job, instance, integration) tocsin_outbox_entries{job="tocsin", state="pending"} > 0
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind=~"receiver_failing|paging_failed", state!="quiet"}
         for: 10m
         labels: {severity: critical}
         annotations:
@@ -93,7 +101,9 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinnotificationsfailing'
 
       - alert: TocsinDeadLetters
-        expr: max by (job, namespace, receiver) (tocsin_outbox_entries{job="tocsin", state="dead"}) > 0
+        expr: |
+          max by (job, namespace, receiver) (tocsin_outbox_entries{job="tocsin", state="dead"}) > 0
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind=~"receiver_failing|paging_failed", state="firing"}
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -108,7 +118,9 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinalertsrejected'
 
       - alert: TocsinRuleFailures
-        expr: increase(prometheus_rule_evaluation_failures_total{job="tocsin"}[5m]) > 0
+        expr: |
+          increase(prometheus_rule_evaluation_failures_total{job="tocsin"}[5m]) > 0
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind="rule_failing", state="firing"}
         for: 15m
         labels: {severity: critical}
         annotations:
@@ -135,7 +147,10 @@ groups:
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
 
       - alert: TocsinAlertsLeftWithoutIntegration
-        expr: max without (instance, pod) (increase(tocsin_alerts_left_without_integration_total{job="tocsin"}[1h])) > 0
+        expr: |
+          max without (instance, pod) (increase(tocsin_alerts_left_without_integration_total{job="tocsin"}[1h])) > 0
+          unless on (job, namespace) max_over_time(tocsin_problems{job="tocsin", kind="alerts_unrouted", state!="quiet"}[1h])
+        for: 1m
         labels: {severity: warning}
         annotations:
           summary: "A change of the configuration has left firing alerts without any integration."
@@ -168,8 +183,9 @@ groups:
 
       - alert: TocsinDiskWritesFailing
         expr: |
-          max without (map) (tocsin_log_refused{job="tocsin"}) > 0
-          or increase(prometheus_tsdb_wal_writes_failed_total{job="tocsin"}[5m]) > 0
+          (max without (map) (tocsin_log_refused{job="tocsin"}) > 0
+          or increase(prometheus_tsdb_wal_writes_failed_total{job="tocsin"}[5m]) > 0)
+          unless on (job, namespace) max_over_time(tocsin_problems{job="tocsin", kind="disk_failing", state!="quiet"}[5m])
         for: 2m
         labels: {severity: critical}
         annotations:

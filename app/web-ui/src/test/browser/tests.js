@@ -61,7 +61,7 @@ async function violations() {
 
 scenario("the first screen shows at least 15 groups, most severe first, and every problem", async () => {
   await open("");
-  for (const notice of ["receiver failing: pager", "rule failing: broken", "reload failed", "Cluster degraded"]) await see("#banner", notice);
+  for (const notice of ["Notifications to pager", "are failing: broken", "reload failed", "Cluster degraded"]) await see("#banner", notice);
   const visible = await page.$$eval(".group-row", (rows) => rows.filter((row) => row.getBoundingClientRect().bottom <= innerHeight).map((row) => row.innerText));
   assert.ok(visible.length >= 15);
   assert.match(visible[0], /DiskFull/);
@@ -81,7 +81,7 @@ scenario("a phone shows the first alert within 150 px, with a readable summary, 
   await page.tap("#show-filters");
   await listed(302);
   await loads(page.tap("#banner .others"));
-  for (const notice of ["receiver failing: pager", "Cluster degraded"]) await see("main", notice);
+  for (const notice of ["Notifications to pager", "Cluster degraded"]) await see("main", notice);
   await page.close();
 });
 

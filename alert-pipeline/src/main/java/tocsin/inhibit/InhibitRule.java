@@ -2,6 +2,7 @@ package tocsin.inhibit;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.internal.AlarmLabels;
 
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +41,12 @@ public record InhibitRule(
         return new InhibitRule(name, source, target, equal, Optional.of(teams));
     }
 
-    /// Whether a source's team may inhibit a target.
+    /// Whether a source may inhibit a target, given their teams. Copies of built-in alerts are
+    /// mostly exempt.
     public boolean reaches(Labels from, Labels to) {
+        if (!AlarmLabels.inhibits(from, source, to, target)) {
+            return false;
+        }
         if (ownTeamOnly.isEmpty()) {
             return true;
         }

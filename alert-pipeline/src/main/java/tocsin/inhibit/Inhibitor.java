@@ -8,6 +8,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
 import tocsin.labels.internal.MatcherIndex;
+import tocsin.problem.internal.AlarmLabels;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ public final class Inhibitor {
                 boolean amongTargets, Labels target, Instant now, Predicate<Alert> exempt) {
             List<String> common = rule.common(target);
             Map<Fingerprint, Tracked> sources = (amongTargets ? bothSided : pure).get(common);
-            if (sources == null || sources.size() < MANY_SOURCES) {
+            if (sources == null || sources.size() < MANY_SOURCES || AlarmLabels.isCopy(target)) {
                 return firing(sources, target, now, exempt);
             }
             if (!now.equals(searchedAt)) {

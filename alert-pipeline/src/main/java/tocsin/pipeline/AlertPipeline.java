@@ -736,6 +736,11 @@ public final class AlertPipeline {
         }
 
         @Override
+        public boolean hasDeferredRecipients(LogKey key) {
+            return delivery.hasDeferredRecipients(key);
+        }
+
+        @Override
         public Rosters rosters() {
             return rosters;
         }

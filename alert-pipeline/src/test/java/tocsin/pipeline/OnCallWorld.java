@@ -5,11 +5,11 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.notify.Delivery;
+import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
-import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Rotation;
@@ -18,6 +18,8 @@ import tocsin.oncall.internal.Step;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
+import tocsin.pipeline.internal.problem.ProblemMonitor;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 
@@ -54,7 +56,7 @@ final class OnCallWorld {
     Optional<Terms.Fallback> defaultFallback = Optional.empty();
     List<RouteSpec> routes = List.of();
     Duration shift = Duration.ofDays(7);
-    private final Map<Member, PagingFailures> failures = new HashMap<>();
+    private final Map<Member, ProblemMonitor> failures = new HashMap<>();
 
     /// An accepted notification.
     record Sent(long second, String receiver, List<Alert> firing) {
@@ -148,7 +150,17 @@ final class OnCallWorld {
             Member member = world.start("m" + i, config());
             OnCallHost host = member.pipeline.unwrap(OnCallHost.class);
             failures.put(
-                    member, new PagingFailures(member.own, host, host.notices(""), member.metrics));
+                    member,
+                    new ProblemMonitor(
+                            new ProblemMonitor.Parts(
+                                    member.own,
+                                    member.pipeline,
+                                    host,
+                                    Peers.alone("m" + i),
+                                    _ -> {},
+                                    ""),
+                            () -> ProblemMonitor.Config.of(ProblemSettings.DEFAULT.releasedOnly()),
+                            member.metrics));
             members.add(member);
         }
         reload();
@@ -162,7 +174,6 @@ final class OnCallWorld {
                     config(),
                     new OnCallConfig(Optional.empty(), steps, Map.of(), Map.of("db", schedule()))
                             .ownedBy(owners));
-            failures.get(member).reloaded();
         }
     }
 

@@ -49,6 +49,19 @@ tests:
     input_failures: [{receiver: ben-push}, {receiver: cleo-push}, {receiver: lead}]
     paging_test: [{to: 40m, labels: {alertname: TocsinPagingFailed}, exp_pages: [{receiver: operations}]}]
 
+  - name: a test that asks for them gets the alerts about problems
+    start_timestamp: *bens-week
+    problem_alerts: true
+    input_alerts: &sms [{labels: {alertname: Down, service: sms}}]
+    input_failures: [{receiver: ana-sms}]
+    paging_test: [{to: 10m, labels: {alertname: TocsinReceiverFailing}, exp_pages: [{person: ben}]}]
+
+  - name: any other test does not
+    start_timestamp: *bens-week
+    input_alerts: *sms
+    input_failures: [{receiver: ana-sms}]
+    paging_test: [{to: 10m, labels: {alertname: TocsinReceiverFailing}, exp_pages: []}]
+
   - name: after a silence the person on call is paged first
     start_timestamp: *bens-week
     input_alerts: *down

@@ -3,6 +3,7 @@ package tocsin.config;
 import tocsin.alertmanagers.Alerting;
 import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.ProblemsSection;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.labels.LabelNames;
@@ -200,7 +201,8 @@ public final class TocsinFile {
         Duration selfScrape =
                 top.fields("self_scrape").map(TocsinFile::selfScrape).orElse(DEFAULT_SELF_SCRAPE);
         OnCallReader onCall = OnCallReader.ofServer(top, folder);
-        Outgoing outgoing = outgoing(top, onCall, new AlertingReader(folder).read(top));
+        ProblemsSection problems = ProblemsSection.read(top);
+        Outgoing outgoing = outgoing(top, onCall, problems, new AlertingReader(folder).read(top));
         Storages storages = new StoragesReader(folder).read(top);
         Otlp otlp = OtlpReader.read(top);
         SilenceSettings silences =
@@ -221,17 +223,18 @@ public final class TocsinFile {
                         silences,
                         shadowRules,
                         scopes),
-                onCall.config(Map.of()));
+                onCall.config(Map.of()).with(problems.settings()));
     }
 
-    private static Outgoing outgoing(Fields top, OnCallReader onCall, Alerting alerting) {
+    private static Outgoing outgoing(
+            Fields top, OnCallReader onCall, ProblemsSection problems, Alerting alerting) {
         OutboxReader.Read outbox = OutboxReader.read(top, onCall);
         return new Outgoing(
                 outbox.terms(),
                 DestinationsReader.read(top),
                 MustacheFields.read(top),
                 alerting,
-                outbox.names().andThen(onCall::checkReceivers));
+                outbox.names().andThen(onCall::checkReceivers).andThen(problems.names()));
     }
 
     private static Evaluation evaluation(Fields fields, Path folder) {

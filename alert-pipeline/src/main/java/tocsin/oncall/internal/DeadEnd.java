@@ -36,6 +36,14 @@ public record DeadEnd(String receiver, String text) {
                                                 .formatted(quote(receiver), use)));
                     }
                 };
+        reach.lastResort()
+                .filter(name -> !reach.names().contains(name) || reach.discards(name))
+                .ifPresent(name ->
+                        found.add(
+                                new DeadEnd(
+                                        name,
+                                        "receiver %s reaches no integration, but is the last resort"
+                                                .formatted(quote(name)))));
         var paged = new HashSet<String>();
         var used = new TreeSet<>(routed);
         routed.forEach(name -> used.addAll(reach.others(name)));

@@ -8,6 +8,8 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.HeartbeatSchema.Entry;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 
@@ -126,6 +128,18 @@ public final class Heartbeats {
         return configured.values().stream()
                 .sorted(Comparator.comparing(Heartbeat::name))
                 .map(this::status)
+                .toList();
+    }
+
+    /// The heartbeats that are missing.
+    public List<Problem> problems() {
+        return raised.stream()
+                .flatMap(labels -> notices.firing(labels).stream())
+                .map(alert ->
+                        Problem.of(
+                                ProblemKind.HEARTBEAT_MISSING,
+                                alert,
+                                "Check the job that pings it."))
                 .toList();
     }
 

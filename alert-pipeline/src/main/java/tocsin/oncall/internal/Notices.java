@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Raises and resolves the alerts about heartbeats and schedules. Every member raises the same
-/// alert, and the pipeline notifies it once. Confined to the pipeline's loop.
+/// Raises and resolves the alerts about heartbeats, schedules and problems. Every member raises the
+/// same alert, and the pipeline notifies it once. Confined to the pipeline's loop.
 public final class Notices {
     private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
 
@@ -52,21 +52,26 @@ public final class Notices {
     }
 
     /// The notice with these labels, if any member has raised it.
-    Optional<Alert> firing(Labels labels) {
+    public Optional<Alert> firing(Labels labels) {
         return Optional.ofNullable(stored.apply(labels.fingerprint()))
                 .filter(alert -> !alert.isResolved(loop.now()));
     }
 
     /// Raises a notice, or keeps it firing. Call it for as long as its cause lasts.
     void raise(Labels labels, Labels annotations) {
+        raise(labels, annotations, LIFETIME);
+    }
+
+    /// The same for a notice that ends sooner once no member renews it.
+    public void raise(Labels labels, Labels annotations, Duration lifetime) {
         Instant now = loop.now();
         Optional<Alert> firing = firing(labels);
         if (firing.filter(
                         alert ->
                                 alert.annotations().equals(annotations)
-                                        && alert.endsAt().isAfter(now.plus(LIFETIME.dividedBy(2))))
+                                        && alert.endsAt().isAfter(now.plus(lifetime.dividedBy(2))))
                 .isEmpty()) {
-            store(labels, annotations, firing.map(Alert::startsAt).orElse(now), now.plus(LIFETIME));
+            store(labels, annotations, firing.map(Alert::startsAt).orElse(now), now.plus(lifetime));
         }
     }
 
@@ -80,7 +85,7 @@ public final class Notices {
     }
 
     /// Resolves a notice, if it fires.
-    void resolve(Labels labels) {
+    public void resolve(Labels labels) {
         firing(labels)
                 .ifPresent(
                         alert -> store(labels, alert.annotations(), alert.startsAt(), loop.now()));
@@ -107,7 +112,7 @@ public final class Notices {
                                                 error == null
                                                         ? "an alert limit was reached"
                                                         : error)
-                                        .log("Storing an on-call notice failed");
+                                        .log("Storing a built-in alert failed");
                             }
                         });
     }

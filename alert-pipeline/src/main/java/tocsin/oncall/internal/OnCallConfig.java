@@ -3,6 +3,7 @@ package tocsin.oncall.internal;
 import tocsin.labels.Scope;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
+import tocsin.problem.internal.ProblemSettings;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,13 +22,15 @@ import java.util.Optional;
 /// @param schedules by name
 /// @param heartbeats by name
 /// @param owners the teams of receivers
+/// @param problems the server's section of that name
 public record OnCallConfig(
         Optional<List<Step>> defaultSteps,
         Map<String, List<Step>> steps,
         Map<String, TeamPolicy> teamPolicies,
         Map<String, Schedule> schedules,
         Map<String, Heartbeat> heartbeats,
-        Map<String, Scope> owners) {
+        Map<String, Scope> owners,
+        ProblemSettings problems) {
     /// Adds nothing to the delivery policies.
     public static final OnCallConfig NONE =
             new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of());
@@ -47,7 +50,14 @@ public record OnCallConfig(
             Map<String, TeamPolicy> teamPolicies,
             Map<String, Schedule> schedules,
             Map<String, Heartbeat> heartbeats) {
-        this(defaultSteps, steps, teamPolicies, schedules, heartbeats, Map.of());
+        this(
+                defaultSteps,
+                steps,
+                teamPolicies,
+                schedules,
+                heartbeats,
+                Map.of(),
+                ProblemSettings.DEFAULT);
     }
 
     /// Without heartbeats.
@@ -111,12 +121,20 @@ public record OnCallConfig(
             allPolicies.putAll(team.teamPolicies);
             allSchedules.putAll(team.schedules);
         }
-        return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats);
+        return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats)
+                .with(problems);
     }
 
     /// The same with the teams of receivers.
     public OnCallConfig ownedBy(Map<String, Scope> teams) {
-        return new OnCallConfig(defaultSteps, steps, teamPolicies, schedules, heartbeats, teams);
+        return new OnCallConfig(
+                defaultSteps, steps, teamPolicies, schedules, heartbeats, teams, problems);
+    }
+
+    /// The same with a section `problems`.
+    public OnCallConfig with(ProblemSettings settings) {
+        return new OnCallConfig(
+                defaultSteps, steps, teamPolicies, schedules, heartbeats, owners, settings);
     }
 
     /// The server's delivery policies, with those of teams added.

@@ -1,12 +1,13 @@
 package tocsin.oncall.internal;
 
 import tocsin.alert.Alert;
+import tocsin.nflog.LogKey;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What schedules and heartbeats need of a pipeline. `AlertPipeline.unwrap` returns it.
+/// What schedules, heartbeats and problems need of a pipeline. `AlertPipeline.unwrap` returns it.
 
 public interface OnCallHost {
     /// Replaces the escalation steps and schedules. The pipeline's configuration must be replaced
@@ -21,6 +22,9 @@ public interface OnCallHost {
 
     /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
     Map<String, Set<Alert>> failedPages();
+
+    /// Whether an outbox entry was delivered, and only waits for some of its recipients.
+    boolean hasDeferredRecipients(LogKey key);
 
     /// The schedules and their overrides.
     Rosters rosters();

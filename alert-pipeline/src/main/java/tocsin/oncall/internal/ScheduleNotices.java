@@ -2,6 +2,8 @@ package tocsin.oncall.internal;
 
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 
@@ -70,6 +72,19 @@ public final class ScheduleNotices {
             checking = true;
             loop.after(CHECK_INTERVAL, this::check);
         }
+    }
+
+    /// The problems that have an alert.
+    public List<Problem> problems() {
+        return seen.values().stream()
+                .flatMap(each -> each.problems().stream())
+                .flatMap(labels -> notices.firing(labels).stream())
+                .map(alert ->
+                        Problem.of(
+                                ProblemKind.SCHEDULE_PROBLEM,
+                                alert,
+                                "Correct the schedule or its calendar."))
+                .toList();
     }
 
     private void check() {

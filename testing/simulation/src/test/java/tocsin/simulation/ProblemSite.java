@@ -6,11 +6,13 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.internal.SendDetails;
 import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,6 +52,8 @@ final class ProblemSite implements AutoCloseable {
     /// The responses of the receivers that fail.
     final Map<String, Delivery> broken = new HashMap<>();
 
+    final Set<String> greylisting = new HashSet<>();
+
     /// What senders send at each step.
     final Map<Labels, Double> series = new TreeMap<>();
 
@@ -85,6 +89,16 @@ final class ProblemSite implements AutoCloseable {
     }
 
     private Delivery receive(Notification sent) {
+        if (greylisting.contains(sent.receiver())) {
+            // One recipient gets the first mail, and the other defers every retry.
+            SendDetails.current().setDeferred(List.of("away@example.org"));
+            Delivery earlier =
+                    broken.put(
+                            sent.receiver(),
+                            new Delivery.TryLater(
+                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452"));
+            return earlier == null ? new Delivery.Delivered(Map.of(), "ok") : earlier;
+        }
         if (broken.containsKey(sent.receiver())) {
             return broken.get(sent.receiver());
         }
@@ -175,5 +189,12 @@ final class ProblemSite implements AutoCloseable {
     @Override
     public void close() {
         cluster.close();
+    }
+
+    /// The list of the first member, such as `rule_failing pending`.
+    List<String> problems() {
+        return first().member().problems().stream()
+                .map(each -> each.problem().kind().word() + " " + each.problem().state().word())
+                .toList();
     }
 }

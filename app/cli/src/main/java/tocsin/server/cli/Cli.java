@@ -16,6 +16,7 @@ import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
+import tocsin.server.cli.cluster.ProblemsCommand;
 import tocsin.server.cli.cluster.SourcesCommand;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
@@ -119,6 +120,7 @@ public final class Cli {
                     entry("silence", Cli::silence),
                     entry("silence-policy", PolicyShow::new),
                     entry("sources", SourcesCommand::new),
+                    entry("problems", ProblemsCommand::new),
                     entry("template", g -> group(new TemplateRenderCommand(g))),
                     entry("test", g -> group(new TestRules(g))),
                     entry("tsdb", Cli::tsdb));

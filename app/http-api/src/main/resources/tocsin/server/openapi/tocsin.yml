@@ -60,6 +60,12 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/problems:
+    get:
+      summary: List what is wrong now
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Problem"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/sources:
     get:
       summary: List the senders of samples
@@ -751,6 +757,17 @@ components:
               exampleAlert: {type: string}
               delaySeconds: {type: number}
               reason: {type: string}
+    Problem:
+      type: object
+      required: [kind, subject, since, state, summary, advice]
+      properties:
+        kind: {type: string}
+        subject: {type: object, additionalProperties: {type: string}}
+        since: {type: string}
+        team: {type: string}
+        state: {type: string, enum: [quiet, pending, firing]}
+        summary: {type: string}
+        advice: {type: string}
     Sources:
       type: object
       required: [sources, problems]

@@ -2,6 +2,8 @@ package tocsin.server.member;
 
 import org.slf4j.LoggerFactory;
 
+import tocsin.problem.internal.Detector;
+import tocsin.problem.internal.ListedProblem;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.explain.RuleChangeRecorder;
@@ -19,6 +21,8 @@ import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
 import tocsin.server.member.memory.MemoryPart;
+import tocsin.server.member.problems.DetectorAlerts;
+import tocsin.server.member.problems.ProblemsPart;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.rules.RulesPart;
@@ -60,6 +64,7 @@ public final class Member {
     private final RulesPart rules;
     private final MemoryPart memory;
     private final TeamsPart teams;
+    private final ProblemsPart problems;
     private final RuleChangeRecorder changes;
     private final RoutingChanges routingChanges;
 
@@ -94,7 +99,9 @@ public final class Member {
         onCall =
                 OnCallPart.open(
                         pipeline, mesh, settings.externalUrl(), first.onCall(), environment);
-        var alerts = new RuleAlertSink(pipeline, config::own, environment.outputs());
+        var builtIn = new DetectorAlerts(config);
+        var alerts =
+                new RuleAlertSink(pipeline, config::own, environment.outputs(), builtIn::admit);
         var storages =
                 new RoutedStorages(
                         store, queries, config::own, settings.externalUrl(), environment.clock());
@@ -111,6 +118,14 @@ public final class Member {
                         environment);
         memory = MemoryPart.start(store.store(), mesh.self(), alerts, environment);
         teams = TeamsPart.open(config, store.store(), pipeline, rules, environment.clock());
+        problems =
+                new ProblemsPart(
+                        new ProblemsPart.Joined(
+                                config, store, mesh, ingestion, pipeline, onCall, rules, sources,
+                                builtIn, teams),
+                        alerts,
+                        settings,
+                        environment);
     }
 
     /// Opens a member. Its components are registered with the environment, even if this fails.
@@ -132,6 +147,15 @@ public final class Member {
     /// @param storages the external storages of the first configuration, by name
     /// @param listener is called whenever rules have been loaded
     public void start(Map<String, RoutedStorages.Served> storages, Runnable listener) {
+        start(storages, listener, List.of());
+    }
+
+    /// The same, with detectors for the problems of the process around the member.
+    public void start(
+            Map<String, RoutedStorages.Served> storages,
+            Runnable listener,
+            List<Detector> detectors) {
+        problems.watch(detectors);
         exclusively(() -> {
             rulesLoaded = listener;
             rules.storages().use(config.own().storages(), storages);
@@ -159,6 +183,7 @@ public final class Member {
         running = true;
         load(config.current());
         sources.start();
+        problems.start();
     }
 
     /// Replaces the server's configuration. The caller has done everything that can fail.
@@ -199,7 +224,7 @@ public final class Member {
 
     private void load(Configuration configuration) {
         if (running) {
-            sources.reloaded(config.scopes());
+            sources.reloaded(config.teamLabel());
             evaluated = sources.expand(configuration);
             rules.use(configuration, evaluated);
             changes.loaded(
@@ -311,6 +336,11 @@ public final class Member {
 
     public MemoryPart memory() {
         return memory;
+    }
+
+    /// What is wrong now.
+    public List<ListedProblem> problems() {
+        return problems.current();
     }
 
     public TeamsPart teams() {

@@ -20,7 +20,6 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.notify.internal.SendDetails;
-import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -112,16 +111,6 @@ public final class PipelineOutboxService implements OutboxService {
     @Override
     public Reach reach() {
         return part.reach();
-    }
-
-    @Override
-    public List<DeadEnd> deadEnds() {
-        return part.onCallHost().deadEnds();
-    }
-
-    @Override
-    public Map<String, Set<Alert>> failedPages() throws InterruptedException {
-        return ask(_ -> part.onCallHost().failedPages());
     }
 
     @Override

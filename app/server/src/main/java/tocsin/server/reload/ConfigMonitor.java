@@ -1,70 +1,54 @@
 package tocsin.server.reload;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.files.internal.FileSnapshot;
-import tocsin.rules.AlertSink;
+import tocsin.problem.internal.Detector;
+import tocsin.problem.internal.Problem;
 import tocsin.server.flags.Options;
 
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 
-/// With `--config.keep-last-valid`, raises an alert while a restart would need a saved copy. It
+/// With `--config.keep-last-valid`, reports a problem while a restart would need a saved copy. It
 /// also saves the web configuration, which no reload reads.
-public final class ConfigMonitor implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigMonitor.class);
-    private static final long INTERVAL_SECONDS = 5;
-
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofVirtual().name("config-monitor").factory());
-    private final InvalidConfigAlert alert;
-    private final InstantSource clock;
-    private final Optional<Path> webFile;
+public final class ConfigMonitor implements Detector {
+    private final InvalidConfig invalid = new InvalidConfig();
+    private final Options options;
     private final SavedSnapshot savedWeb;
     private final Reloader reloader;
-    private final AlertSink alerts;
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private String savedWebVersion = "";
 
-    private ConfigMonitor(
-            Options options, Reloader reloader, AlertSink alerts, InstantSource clock) {
-        this.clock = clock;
-        this.alert = new InvalidConfigAlert(clock.instant());
-        this.webFile = options.web().configFile();
+    public ConfigMonitor(Options options, Reloader reloader) {
+        this.options = options;
         this.savedWeb = SavedSnapshot.ofWebConfiguration(options);
         this.reloader = reloader;
-        this.alerts = alerts;
     }
 
-    /// Checks now, and then periodically.
-    public static ConfigMonitor start(
-            Options options, Reloader reloader, AlertSink alerts, InstantSource clock) {
-        var monitor = new ConfigMonitor(options, reloader, alerts, clock);
-        monitor.savedWeb.deleteIfDisabled();
-        if (options.keepLastValid()) {
-            monitor.check();
-            var _ =
-                    monitor.timer.scheduleWithFixedDelay(
-                            monitor::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
-        }
-        return monitor;
+    /// Call it once the start has succeeded, and the reloader knows the errors of the current
+    /// files.
+    public void start() {
+        savedWeb.deleteIfDisabled();
+        var _ = errors();
+        started.complete(null);
     }
 
-    private void check() {
-        try {
-            Optional<String> ofWeb = webFile.flatMap(this::saveIfValid);
-            alert.check(clock.instant(), reloader.errors().or(() -> ofWeb))
-                    .ifPresent(firing -> alerts.accept(List.of(firing)));
-        } catch (RuntimeException e) {
-            LOG.error("Checking the configuration failed; it will be tried again", e);
+    @Override
+    public List<Problem> find(Instant now) throws InterruptedException, ExecutionException {
+        started.get();
+        return invalid.check(now, errors()).stream().toList();
+    }
+
+    private Optional<String> errors() {
+        if (!options.keepLastValid()) {
+            return Optional.empty();
         }
+        Optional<String> ofWeb = options.web().configFile().flatMap(this::saveIfValid);
+        return reloader.errors().or(() -> ofWeb);
     }
 
     /// Returns the errors that a start would find.
@@ -81,10 +65,5 @@ public final class ConfigMonitor implements AutoCloseable {
             savedWebVersion = version;
         }
         return Optional.empty();
-    }
-
-    @Override
-    public void close() {
-        timer.close();
     }
 }

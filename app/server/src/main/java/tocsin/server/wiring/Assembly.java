@@ -10,6 +10,7 @@ import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.oncall.internal.Rosters;
 import tocsin.server.adapters.ConsolePart;
+import tocsin.server.adapters.ProcessProblems;
 import tocsin.server.adapters.ShadowedRules;
 import tocsin.server.adapters.StalledLoops;
 import tocsin.server.api.tocsin.OnCallTokens;
@@ -36,7 +37,6 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.rules.RoutedStorages.Served;
-import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.metrics.LoopMetrics;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.metrics.SelfScrape;
@@ -148,14 +148,7 @@ public final class Assembly {
         var shadowRules =
                 ShadowRulesPart.open(
                         member.mesh(), shadowed, first.own(), budget, lifecycle, registry);
-        ConsolePart console =
-                ConsolePart.open(
-                        member,
-                        () ->
-                                options.isOpenToOthers()
-                                        && config.scopes().enabled()
-                                        && !security.requiresAuthentication(),
-                        lifecycle);
+        ConsolePart console = ConsolePart.open(member, lifecycle);
         registry.register(new TeamMetrics(member.teams()));
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
 
@@ -218,15 +211,23 @@ public final class Assembly {
         var instance = new HostPort(Networks.hostName(), http.addresses().getFirst().getPort());
         scraping.start(
                 new SelfScrape(registry, "tocsin", instance.toString()), first.own().selfScrape());
-        member.start(served, shadowRules::rulesLoaded);
+        var configMonitor = new ConfigMonitor(options, reloader);
+        var problems =
+                new ProcessProblems(
+                        reader,
+                        shadowRules.shadow(),
+                        console.loops(),
+                        () ->
+                                options.isOpenToOthers()
+                                        && config.scopes().enabled()
+                                        && !security.requiresAuthentication());
+        member.start(served, shadowRules::rulesLoaded, List.of(configMonitor, problems));
         reloader.started(files);
         if (isFromCopy) {
             // Metrics, the status page and explanations then report the current files' errors.
             reloader.reloadOrLog();
         }
-        var alerts = new RuleAlertSink(member.pipeline(), config::own, outputs);
-        lifecycle.opened(
-                "config monitor", ConfigMonitor.start(options, reloader, alerts, member.clock()));
+        configMonitor.start();
         http.addresses().forEach(address -> WebSetup.announce(address, security));
         return new Assembly(reloader, http);
     }

@@ -67,6 +67,7 @@ import tocsin.server.api.scopes.ScopedAlerting;
 import tocsin.server.api.scopes.ScopedOutbox;
 import tocsin.server.api.scopes.ScopedSilences;
 import tocsin.server.api.scopes.TeamRouting;
+import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
@@ -84,6 +85,7 @@ import tocsin.server.api.tocsin.OpsgeniePingResource;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.api.tocsin.ProblemsResource;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.SchedulesResource;
@@ -327,6 +329,7 @@ record HttpRoutes(
                 new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
         pages.add(heartbeats);
         pages.add(new SourcesResource(member.sources()::report));
+        pages.add(new ProblemsResource(problems()));
         pages.add(new OpsgeniePingResource(heartbeats));
         pages.add(new AcksResource(acks(), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
@@ -461,7 +464,11 @@ record HttpRoutes(
                 console.notebooks(),
                 member.teams(),
                 this::teamNames,
-                console.checks());
+                problems());
+    }
+
+    private VisibleProblems problems() {
+        return new VisibleProblems(member::problems, routing());
     }
 
     private Optional<TeamPicker.Teams> teamNames() {

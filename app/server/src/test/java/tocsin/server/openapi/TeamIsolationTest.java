@@ -306,6 +306,7 @@ final class TeamIsolationTest {
                         API + "/noise",
                         API + "/rules/evaluations",
                         "/receivers",
+                        API + "/problems",
                         "/banner"));
         awaitShownToA(ofA.fingerprint(), List.of(API + "/history/alerts"));
         eventually(() ->

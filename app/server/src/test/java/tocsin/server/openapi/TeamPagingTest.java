@@ -48,11 +48,15 @@ final class TeamPagingTest {
                     () -> assertThat(owner.get("/api/v2/alerts")).contains("TocsinPagingFailed"));
 
             assertThat(owner.get("/banner"))
-                    .contains("Paging has failed for", "reaches no integration");
+                    .contains("has failed for DiskFull", "reaches no integration");
             assertThat(member.user("root").get("/metrics"))
                     .contains(
                             "tocsin_paging_failed_alerts{receiver=\"" + PAGER,
-                            "tocsin_config_dead_ends 1");
+                            "tocsin_config_dead_ends 1",
+                            "tocsin_problems{kind=\"paging_failed\",state=\"firing\"} 1");
+            var problem = owner.json("/api/tocsin/v1/problems").get(0);
+            assertThat(problem.get("kind").asText()).isEqualTo("paging_failed");
+            assertThat(problem.get("team").asText()).isEqualTo("beta");
             assertThat(owner.get("/?receiver=beta/b-routes/hook")).contains("DiskFull");
             assertThat(owner.get("/receiver?name=" + PAGER)).contains("ana is on call for");
             var steps = owner.json("/api/tocsin/v1/receivers/steps?name=" + PAGER).get(0);
@@ -62,7 +66,11 @@ final class TeamPagingTest {
                     .anyMatch(line -> line.contains(PAGER) && line.contains("will drop its alerts"))
                     .anyMatch(line -> line.contains("heartbeats end"));
             for (String path :
-                    List.of("/banner", "/api/v2/alerts", "/api/tocsin/v1/receivers/steps")) {
+                    List.of(
+                            "/banner",
+                            "/api/tocsin/v1/problems",
+                            "/api/v2/alerts",
+                            "/api/tocsin/v1/receivers/steps")) {
                 assertThat(other.get(path)).doesNotContain("b-routes");
             }
         }

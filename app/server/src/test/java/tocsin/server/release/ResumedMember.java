@@ -27,12 +27,12 @@ import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
-import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.ScheduleNotices;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
+import tocsin.pipeline.internal.problem.ProblemMonitor;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -162,11 +162,15 @@ final class ResumedMember implements AutoCloseable {
                         new Heartbeats(mesh, loop, peers, notices, metrics),
                         calendars,
                         new ScheduleNotices(
-                                mesh, loop, host.rosters(), calendars::problems, notices),
-                        new PagingFailures(loop, host, notices, registry));
+                                mesh, loop, host.rosters(), calendars::problems, notices));
         part.heartbeats().use(config.heartbeats());
         calendars.use(config.schedules());
         part.start();
+        new ProblemMonitor(
+                        new ProblemMonitor.Parts(loop, pipeline, host, peers, _ -> {}, URL),
+                        () -> ProblemMonitor.Config.of(config.problems()),
+                        registry)
+                .start();
     }
 
     private void startRules(String name, String text, AlertSink alerts) {

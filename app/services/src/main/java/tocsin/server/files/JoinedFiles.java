@@ -1,11 +1,13 @@
 package tocsin.server.files;
 
 import tocsin.config.RuleFiles;
+import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.pipeline.internal.problem.LastResort;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
@@ -62,7 +64,10 @@ public record JoinedFiles(
         TeamConfigs.InForce added = teams.update();
         OnCallConfig onCall = added.addTo(files.own().onCall());
         PipelineConfig pipeline =
-                files.routing().withFragments(added.fragments(), own.scopes()).pipeline();
+                LastResort.addTo(
+                        files.routing().withFragments(added.fragments(), own.scopes()).pipeline(),
+                        onCall.problems(),
+                        Optional.of(own.scopes()).filter(Scopes::enabled).map(Scopes::label));
         return new JoinedFiles(
                 files,
                 pipeline.with(onCall.addTeamPolicies(pipeline.outbox())),

@@ -8,9 +8,9 @@ import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
-import tocsin.server.http.RequestScope;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
@@ -53,7 +53,6 @@ import tocsin.server.ui.silences.RecurringPage;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.ClusterOverview;
-import tocsin.server.ui.status.HealthChecks;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
@@ -78,7 +77,7 @@ public final class UserInterface {
     /// @param received the notifications of the built-in receiver, newest first
     /// @param matchers parses a list of matchers, or throws IllegalArgumentException
     /// @param teamNames empty if the configuration has no teams
-    /// @param checks further conditions to show in the banner
+    /// @param problems for the banner
     public record Ports(
             Alerting alerting,
             Optional<ShadowMode> shadow,
@@ -100,7 +99,7 @@ public final class UserInterface {
             NotebookStore notebooks,
             TeamStatus teams,
             Supplier<Optional<TeamPicker.Teams>> teamNames,
-            List<Banner.Check> checks) {}
+            ProblemService problems) {}
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
@@ -117,21 +116,13 @@ public final class UserInterface {
         var matchers = new TypedMatchers(ports.matchers());
         Supplier<ClusterOverview> cluster =
                 () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
-        var checks =
-                new ArrayList<>(
-                        new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
-                                .all());
-        checks.addAll(ports.checks());
-        checks.add(
-                new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
-        checks.addAll(0, ShadowPage.checks(ports.shadow()));
-        checks.addAll(ShadowRulesPage.checks(shadowRules));
+
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
         var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
         var render =
                 new Rendering(
                         assets,
-                        new Banner(checks, ports.alerting()::now),
+                        new Banner(ports.problems()),
                         picker,
                         editor.isPresent(),
                         () -> onCall.filter(OnCallPage.Ports::isConfigured).isPresent());

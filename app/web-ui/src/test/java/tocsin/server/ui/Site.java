@@ -128,7 +128,7 @@ public final class Site implements AutoCloseable {
                                         .join(),
                                 new NoTeams(),
                                 Optional::empty,
-                                List.of()),
+                                _ -> List.of()),
                         Optional.empty()));
         server = serving(pages);
     }

@@ -1,8 +1,12 @@
 package tocsin.server.cli.config;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.web.LoadedWebConfig;
@@ -36,6 +40,8 @@ public final class CheckConfig implements Callable<Integer> {
             Set.of("on_call", "outbox", "evaluation", "scopes", "storages", "silences");
 
     private final Globals globals;
+
+    @Spec @Nullable CommandSpec spec;
 
     @Option(
             names = "--tocsin.config",
@@ -157,6 +163,10 @@ public final class CheckConfig implements Callable<Integer> {
             out.print(" - " + all.onCall().schedules().size() + " schedules\n");
             out.print(" - " + all.onCall().heartbeats().size() + " heartbeats\n");
             out.print(" - " + all.server().teamFiles().size() + " files of teams\n");
+        }
+        // Scripts may compare the output with amtool's.
+        if (spec == null || !spec.root().name().equals("amtool")) {
+            AlarmForecast.of(all).ifPresent(line -> out.print(line + "\n"));
         }
         out.print("\n");
         return true;

@@ -11,13 +11,15 @@ import java.util.Optional;
 /// The inputs and assertions of a test that need `tocsin_config`. Times count from its start.
 ///
 /// @param calendars by schedule, a file in place of its calendar's URL
+/// @param problemAlerts whether the test asks for the alerts about problems
 public record Scenario(
         List<Ack> acks,
         List<Cover> overrides,
         List<Outage> failures,
         List<Pings> pings,
         Map<String, Path> calendars,
-        List<PagingCheck> checks) {
+        List<PagingCheck> checks,
+        boolean problemAlerts) {
 
     /// From one time to just before another.
     record Period(Duration from, Duration until) {

@@ -10,7 +10,6 @@ import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
-import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Schedule;
@@ -77,7 +76,6 @@ final class SimulatedOnCall {
                                         : List.of(),
                         notices)
                 .start();
-        new PagingFailures(loop, host, notices, registry).start();
     }
 
     void arrived(Alert alert) {

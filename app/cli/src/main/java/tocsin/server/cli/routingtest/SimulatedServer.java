@@ -1,5 +1,7 @@
 package tocsin.server.cli.routingtest;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import tocsin.alert.Alert;
 import tocsin.alertmanagers.Alerting;
 import tocsin.config.Scopes;
@@ -7,9 +9,13 @@ import tocsin.config.internal.AlertRelabeling;
 import tocsin.config.internal.Sources;
 import tocsin.duration.DurationText;
 import tocsin.loop.VirtualLoop;
+import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.SilenceAutomation;
+import tocsin.pipeline.internal.problem.ProblemMonitor;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.replica.LoneReplication;
@@ -27,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Adds `tocsin.yml` to a [RoutingTest], applies the test's [Scenario], and checks who is paged.
 public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
@@ -74,6 +81,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
         this.pipeline = virtual.pipeline();
         this.onCall =
                 new SimulatedOnCall(test, scenario, files.onCall(), virtual.onCallHost(), loop);
+        watchProblems(virtual.onCallHost());
         pipeline.onArrival(onCall::arrived);
         this.routing = new RoutingTest(test, loop, virtual, pages);
         var silences =
@@ -87,6 +95,29 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
                 .forEach(check ->
                         routing.at(
                                 check.period().until(), failures -> checkPages(check, failures)));
+    }
+
+    private void watchProblems(OnCallHost host) {
+        ProblemSettings settings = files.onCall().problems();
+        var config =
+                new ProblemMonitor.Config(
+                        scenario.problemAlerts() ? settings : settings.releasedOnly(),
+                        files.onCall().heartbeats().values(),
+                        Optional.of(files.settings().scopes())
+                                .filter(Scopes::enabled)
+                                .map(Scopes::label),
+                        UnaryOperator.identity());
+        new ProblemMonitor(
+                        new ProblemMonitor.Parts(
+                                loop,
+                                pipeline,
+                                host,
+                                Peers.alone("test"),
+                                this::accept,
+                                test.externalUrl()),
+                        () -> config,
+                        new PrometheusRegistry())
+                .start();
     }
 
     private Receiver simulated(Receiver receiver) {

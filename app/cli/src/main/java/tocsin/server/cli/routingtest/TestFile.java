@@ -64,6 +64,10 @@ public final class TestFile {
     private void readTest(Fields test) {
         var calendars = new LinkedHashMap<String, Path>();
         each(test, "input_calendars", this::calendar).forEach(calendars::putAll);
+        boolean problemAlerts = test.bool("problem_alerts").orElse(false);
+        if (problemAlerts && tocsinConfig.isEmpty()) {
+            test.problem("problem_alerts", "needs tocsin_config at the top of the file");
+        }
         scenarios.add(
                 new Scenario(
                         each(test, "input_acks", TestFile::ack),
@@ -71,7 +75,8 @@ public final class TestFile {
                         each(test, "input_failures", TestFile::failure),
                         each(test, "input_pings", TestFile::pings),
                         calendars,
-                        each(test, "paging_test", this::check)));
+                        each(test, "paging_test", this::check),
+                        problemAlerts));
     }
 
     private <T> List<T> each(Fields in, String key, Function<Fields, T> read) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 final class CheckConfigTest {
     private static final Map<String, String> FILES =
@@ -97,5 +98,59 @@ final class CheckConfigTest {
 
         assertThat(CliRun.of("check-config", own).out()).contains("--tocsin.config=");
         assertThat(CliRun.of("check", "config", own).err()).contains("--tocsin.config=");
+    }
+
+    private CliRun checkProblems(String routes, String section, String... command)
+            throws IOException {
+        Path routing =
+                Files.writeString(
+                        folder.resolve("alertmanager.yml"),
+                        """
+                        route: {receiver: chat, routes: [%s]}
+                        receivers: [{name: chat, webhook_configs: &hook [{url_file: absent}]}, {name: pager, webhook_configs: *hook}, {name: empty}]
+                        """
+                                .formatted(routes));
+        Path own = Files.writeString(folder.resolve("tocsin.yml"), "problems: {" + section + "}");
+        return CliRun.of(
+                Stream.concat(
+                                Stream.of(command),
+                                Stream.of(routing.toString(), "--tocsin.config=" + own, "--strict"))
+                        .toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''|''|nobody will hear of it; name another",
+                "{matchers: [severity=critical], receiver: pager}|''|will go to \"pager\"",
+                "''|last_resort: pager|will go to \"pager\"",
+                "''|last_resort: empty, stop_watchdog: true|Watchdog will stop",
+                "''|alerts: false|is turned off"
+            })
+    void itSaysWhoWouldHearOfABrokenDefaultReceiver(String routes, String section, String text)
+            throws IOException {
+        CliRun ran = checkProblems(routes, section, "check-config");
+        assertThat(ran.status()).isZero();
+        assertThat(ran.out()).contains("If the receiver \"chat\" breaks", text);
+        assertThat(checkProblems(routes, section, "amtool", "check-config").out())
+                .doesNotContain("breaks");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "last_resort: boss|undefined receiver",
+                "last_resort: empty|but is the last resort",
+                "stop_watchdog: true|needs last_resort",
+                "last_resort: pager, alerts: false|gets nothing",
+                "disable: [RuleFailing]|expected one of"
+            })
+    void aSettingForProblemsThatCannotWorkIsReported(String section, String text)
+            throws IOException {
+        CliRun ran = checkProblems("", section, "check-config");
+        assertThat(ran.status()).isOne();
+        assertThat(ran.out() + ran.err()).contains(text);
     }
 }

@@ -1,11 +1,9 @@
 package tocsin.server.api.scopes;
 
-import tocsin.alert.Alert;
 import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -14,14 +12,10 @@ import tocsin.server.http.RequestScope;
 import tocsin.template.TemplateData;
 
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Confines the outbox, receiver health, test notifications and template previews. A group that can
 /// hold the alerts of several teams is visible to none of them.
@@ -72,26 +66,6 @@ public record ScopedOutbox(OutboxService all, TeamRouting routing) implements Ou
     @Override
     public List<String> receiverNames() {
         return keep(all.receiverNames(), VisibleRouting::lists);
-    }
-
-    @Override
-    public List<DeadEnd> deadEnds() {
-        return keep(all.deadEnds(), (visible, each) -> visible.owns(each.receiver()));
-    }
-
-    @Override
-    public Map<String, Set<Alert>> failedPages() throws InterruptedException {
-        var failed = new HashMap<>(all.failedPages());
-        RequestScope.current()
-                .ifPresent(scope -> {
-                    failed.keySet().retainAll(Set.copyOf(receiverNames()));
-                    failed.replaceAll((_, alerts) ->
-                            alerts.stream()
-                                    .filter(alert -> scope.contains(alert.labels()))
-                                    .collect(Collectors.toSet()));
-                    failed.values().removeIf(Set::isEmpty);
-                });
-        return failed;
     }
 
     @Override

@@ -1,12 +1,10 @@
 package tocsin.server.api.tocsin;
 
-import tocsin.alert.Alert;
 import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -16,9 +14,7 @@ import tocsin.template.TemplateData;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// The outbox and receivers, as the API and pages use them. Methods block.
 public interface OutboxService {
@@ -40,12 +36,6 @@ public interface OutboxService {
     default List<String> receiverNames() {
         return receivers().stream().map(Receiver::name).toList();
     }
-
-    /// The dead ends of the configuration.
-    List<DeadEnd> deadEnds();
-
-    /// By receiver, the alerts for which every step and fallback has failed.
-    Map<String, Set<Alert>> failedPages() throws InterruptedException;
 
     /// The health and queue of each integration.
     List<Destination> destinations() throws InterruptedException;

@@ -71,7 +71,7 @@ public final class SourcesResource {
         json.writeEndObject();
     }
 
-    private static void write(JsonGenerator json, String field, Labels labels) throws IOException {
+    static void write(JsonGenerator json, String field, Labels labels) throws IOException {
         json.writeObjectFieldStart(field);
         for (int i = 0; i < labels.size(); i++) {
             json.writeStringField(labels.name(i), labels.value(i));

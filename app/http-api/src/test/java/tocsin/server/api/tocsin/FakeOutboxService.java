@@ -1,6 +1,5 @@
 package tocsin.server.api.tocsin;
 
-import tocsin.alert.Alert;
 import tocsin.integration.WordingException;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -9,7 +8,6 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Health;
 import tocsin.outbox.Letter;
@@ -90,16 +88,6 @@ public final class FakeOutboxService implements OutboxService {
     @Override
     public Reach reach() {
         return reach;
-    }
-
-    @Override
-    public List<DeadEnd> deadEnds() {
-        return List.of();
-    }
-
-    @Override
-    public Map<String, Set<Alert>> failedPages() {
-        return Map.of();
     }
 
     @Override

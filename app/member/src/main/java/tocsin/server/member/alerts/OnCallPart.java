@@ -6,24 +6,22 @@ import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallMetrics;
-import tocsin.oncall.internal.PagingFailures;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.ScheduleNotices;
+import tocsin.problem.internal.Problem;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.Work;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
-/// Runs heartbeats, calendars and the notices of schedules and failed pages on the pipeline's loop.
-/// They are not part of the pipeline, because a replay finds their alerts in the history.
+/// Runs heartbeats, calendars and the notices of schedules on the pipeline's loop. They are not
+/// part of the pipeline, because a replay finds their alerts in the history.
 public record OnCallPart(
-        EventLoop loop,
-        Heartbeats heartbeats,
-        Calendars calendars,
-        ScheduleNotices schedules,
-        PagingFailures failures) {
+        EventLoop loop, Heartbeats heartbeats, Calendars calendars, ScheduleNotices schedules) {
     public static OnCallPart open(
             PipelinePart pipeline,
             MeshPart mesh,
@@ -68,12 +66,7 @@ public record OnCallPart(
                                                     loop,
                                                     rosters,
                                                     calendars::problems,
-                                                    notices),
-                                            new PagingFailures(
-                                                    loop,
-                                                    pipeline.onCallHost(),
-                                                    notices,
-                                                    environment.registry()));
+                                                    notices));
                                 })
                         .join();
         part.use(config);
@@ -84,7 +77,12 @@ public record OnCallPart(
         loop.surely(heartbeats::start);
         loop.surely(calendars::start);
         loop.surely(schedules::start);
-        loop.surely(failures::start);
+    }
+
+    /// Call it on the loop.
+    public List<Problem> problems() {
+        return Stream.concat(heartbeats.problems().stream(), schedules.problems().stream())
+                .toList();
     }
 
     /// Call it after the pipeline has got the same configuration.
@@ -94,7 +92,6 @@ public record OnCallPart(
                             heartbeats.use(config.heartbeats());
                             calendars.use(config.schedules());
                             schedules.reloaded();
-                            failures.reloaded();
                         },
                         loop)
                 .join();

@@ -9,8 +9,10 @@ import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.oncall.internal.OnCallConfig;
+import tocsin.pipeline.internal.problem.LastResort;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.StoredDocuments;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.teams.CompiledDocument;
@@ -110,7 +112,30 @@ public final class ActiveConfiguration {
     /// The routing that would be in force with these routes of teams.
     public AlertmanagerFile.Read join(AlertmanagerFile.Read server, List<RoutingFragment> ofTeams) {
         AlertmanagerFile.Read joined = server.withFragments(ofTeams, scopes());
-        return hasTenants ? joined.withTenants(scopes().label()) : joined;
+        return withLastResort(hasTenants ? joined.withTenants(scopes().label()) : joined);
+    }
+
+    private AlertmanagerFile.Read withLastResort(AlertmanagerFile.Read read) {
+        return new AlertmanagerFile.Read(
+                LastResort.addTo(read.pipeline(), files.onCall().problems(), teamLabel()),
+                read.printed(),
+                read.warnings(),
+                read.wording(),
+                read.templates(),
+                read.tracing(),
+                read.eventOutputs(),
+                read.sources(),
+                read.fragments());
+    }
+
+    /// The label that tells teams apart, if there are any.
+    public Optional<String> teamLabel() {
+        return Optional.of(scopes()).filter(Scopes::enabled).map(Scopes::label);
+    }
+
+    /// The live groups of the server's own files.
+    public List<RuleGroupSpec> serverRules() {
+        return files.liveRules();
     }
 
     /// Notes the label that scopes have in the web configuration. Its holders are teams, which must

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
@@ -24,10 +25,17 @@ public final class RuleAlertSink implements AlertSink {
     private final PipelinePart pipeline;
     private final Supplier<TocsinFile.Read> own;
     private final Outputs outputs;
+    private final Predicate<List<Alert>> admit;
     private final RuleAlertQueue queue;
 
     /// @param own the current `tocsin.yml`
-    public RuleAlertSink(PipelinePart pipeline, Supplier<TocsinFile.Read> own, Outputs outputs) {
+    /// @param admit whether a batch is to be sent
+    public RuleAlertSink(
+            PipelinePart pipeline,
+            Supplier<TocsinFile.Read> own,
+            Outputs outputs,
+            Predicate<List<Alert>> admit) {
+        this.admit = admit;
         this.pipeline = pipeline;
         this.own = own;
         this.outputs = outputs;
@@ -40,6 +48,9 @@ public final class RuleAlertSink implements AlertSink {
 
     @Override
     public void accept(List<Alert> alerts) {
+        if (!admit.test(alerts)) {
+            return;
+        }
         outputs.alertmanagers().accept(alerts);
         if (own.get().outgoing().alerting().ownPipeline()) {
             hand(labelled(own.get(), alerts));

@@ -7,11 +7,12 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterView;
-import tocsin.config.Scopes;
 import tocsin.config.Storages;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.ExporterLabels;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.AlertSink;
@@ -83,8 +84,8 @@ public final class SourcesPart {
     }
 
     /// Call it before [#expand] when the configuration has changed.
-    public void reloaded(Scopes teams) {
-        sources.reloaded(Optional.of(teams.label()).filter(_ -> teams.enabled()));
+    public void reloaded(Optional<String> teamLabel) {
+        sources.reloaded(teamLabel);
     }
 
     /// Searches for sources, and returns the groups to evaluate. Blocks. One thread at a time.
@@ -217,6 +218,31 @@ public final class SourcesPart {
 
     public ExporterLabels exporterLabels(Labels source) {
         return with.store().sources().exporterLabels(source);
+    }
+
+    /// The senders whose series no rule reads.
+    public List<Problem> problems() {
+        var found = new ArrayList<Problem>();
+        if (!overLimit().isEmpty()) {
+            found.add(
+                    Problem.quiet(
+                            ProblemKind.TOO_MANY_SOURCES,
+                            "Rules are not evaluated for %d source%s beyond max_sources: %s"
+                                    .formatted(
+                                            overLimit().size(),
+                                            overLimit().size() == 1 ? "" : "s",
+                                            Problem.names(
+                                                    overLimit().stream().map(Labels::toString))),
+                            "Raise max_sources, or exclude them."));
+        }
+        if (!problems.current().isEmpty()) {
+            found.add(
+                    Problem.quiet(
+                            ProblemKind.SERIES_WITHOUT_SOURCE,
+                            "Some series belong to no source, or to an uncertain one",
+                            "`tocsin sources` has examples."));
+        }
+        return found;
     }
 
     /// The result of the last check.

@@ -21,7 +21,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,10 +53,7 @@ public final class Rendering {
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
-        this(
-                assets,
-                new Banner(List.of(), () -> Instant.EPOCH),
-                new TeamPicker(Optional::empty, _ -> Set.of()));
+        this(assets, new Banner(_ -> List.of()), new TeamPicker(Optional::empty, _ -> Set.of()));
     }
 
     public Rendering(Assets assets, Banner banner, TeamPicker picker) {

@@ -18,7 +18,6 @@ import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
 import tocsin.server.shadow.rules.RulesReport;
 import tocsin.server.ui.page.Ago;
-import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -92,15 +91,6 @@ public final class ShadowRulesPage {
             boolean explained,
             String reason,
             String detail) {}
-
-    /// The notices that every page shows while rules are being moved.
-    public static List<Banner.Check> checks(Optional<RuleShadow> shadow) {
-        return List.of(() ->
-                shadow.flatMap(mode -> mode.warnings().stream().findFirst())
-                        .map(warning ->
-                                Banner.Notice.warning(
-                                        "Shadow mode for rules: " + warning, "shadow/rules")));
-    }
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {

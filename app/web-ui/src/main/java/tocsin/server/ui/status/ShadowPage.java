@@ -16,7 +16,6 @@ import tocsin.server.shadow.ReportQuery;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.ShadowReport;
 import tocsin.server.ui.page.Ago;
-import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -64,19 +63,6 @@ public final class ShadowPage {
             List<Counter> counters,
             List<Row> rows,
             boolean hasMore) {}
-
-    /// The notices that every page shows in shadow mode.
-    public static List<Banner.Check> checks(Optional<ShadowMode> shadow) {
-        return List.of(
-                () ->
-                        shadow.map(_ ->
-                                Banner.Notice.warning(
-                                        "Shadow mode: no notifications are sent. View the report",
-                                        "shadow")),
-                () ->
-                        shadow.flatMap(ShadowMode::problem)
-                                .map(problem -> Banner.Notice.critical(problem, "shadow")));
-    }
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)

@@ -16,8 +16,6 @@ import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamStatus;
 import tocsin.server.teams.TeamUsage;
 import tocsin.server.ui.page.Ago;
-import tocsin.server.ui.page.Banner.Notice;
-import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -62,16 +60,6 @@ public final class TeamsPage {
         this.status = status;
         this.clock = clock;
         this.render = render;
-    }
-
-    /// The banner's notice about rejected configuration in a scope.
-    public static Optional<Notice> notice(TeamStatus status, Optional<Scope> scope) {
-        int count = status.rejections(scope).size();
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(
-                        Notice.warning(
-                                Phrases.count(count, "rejected team configuration"), "teams"));
     }
 
     @GET

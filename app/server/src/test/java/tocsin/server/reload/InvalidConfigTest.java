@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-class InvalidConfigAlertTest {
-    /// The seconds at which the alert is sent, if the files are invalid in the given period.
-    private static IntStream sent(int from, int to) {
-        var alert = new InvalidConfigAlert(Instant.EPOCH);
+class InvalidConfigTest {
+    /// The seconds at which the alert fires, if the files are invalid in the given period.
+    private static IntStream firing(int from, int to) {
+        var alert = new InvalidConfig();
         return IntStream.range(0, 300)
                 .filter(second ->
                         alert.check(
@@ -23,12 +23,12 @@ class InvalidConfigAlertTest {
 
     @Test
     void aMistakeAtTheStartIsReportedAtOnceAndUntilItIsCorrected() {
-        assertThat(sent(0, 70)).containsExactly(0, 30, 60);
+        assertThat(firing(0, 70)).hasSize(70).startsWith(0).endsWith(69);
     }
 
     @Test
     void aLaterMistakeIsReportedOnlyIfItLasts() {
-        assertThat(sent(101, 120)).isEmpty();
-        assertThat(sent(101, 170)).containsExactly(130, 160);
+        assertThat(firing(101, 120)).isEmpty();
+        assertThat(firing(101, 170)).hasSize(40).startsWith(130).endsWith(169);
     }
 }

@@ -1,0 +1,53 @@
+package tocsin.pipeline.internal.problem;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.pipeline.Views;
+import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.ProblemKind;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The stored alerts about dead senders. One dead Prometheus can cause three kinds of problem, and
+/// only the first starts an alert.
+public record DeadSenders(List<Alert> alerts, Optional<String> teamLabel) {
+    /// Each kind is raised within this time after the sender was last heard.
+    private static final Duration DETECTION = Duration.ofMinutes(20);
+
+    /// Those of the other two kinds. Call it on the pipeline's loop.
+    public static DeadSenders besides(ProblemKind own, Views views, Optional<String> teamLabel) {
+        return new DeadSenders(
+                Stream.of(
+                                ProblemKind.SOURCE_SILENT,
+                                ProblemKind.SAMPLES_STOPPED,
+                                ProblemKind.WATCHDOG_EXPIRED)
+                        .filter(kind -> kind != own)
+                        .map(kind ->
+                                Matcher.equal(Labels.ALERT_NAME, kind.alarm().orElseThrow().name()))
+                        .flatMap(name ->
+                                views.candidates(List.of(name)).stream()
+                                        .filter(alert ->
+                                                name.matches(alert.labels())
+                                                        && !AlarmLabels.isCopy(alert.labels())))
+                        .toList(),
+                teamLabel);
+    }
+
+    /// Whether one began soon after a sender's end, and has no label that contradicts the sender's.
+    /// A team's stands for no other's.
+    public boolean includes(Labels sender, Instant lastHeard) {
+        return alerts.stream()
+                .filter(alert ->
+                        alert.startsAt().isAfter(lastHeard)
+                                && alert.startsAt().isBefore(lastHeard.plus(DETECTION)))
+                .map(Alert::labels)
+                .filter(other ->
+                        teamLabel.filter(label -> other.has(label) && !sender.has(label)).isEmpty())
+                .anyMatch(other -> other.filter(sender::has).equals(sender.filter(other::has)));
+    }
+}

@@ -1,0 +1,105 @@
+package tocsin.pipeline.internal.problem;
+
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Reach;
+import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.Detector;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.internal.ProblemSettings;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// Finds the receivers whose steps and fallbacks have all failed.
+final class PagingFailures implements Detector {
+    private static final Logger LOG = LoggerFactory.getLogger(PagingFailures.class);
+
+    private final OnCallHost host;
+    private final Supplier<ProblemSettings> settings;
+    private Map<String, Set<Alert>> withAlarms = Map.of();
+    private volatile Map<String, List<Alert>> failed = Map.of();
+
+    PagingFailures(
+            OnCallHost host, Supplier<ProblemSettings> settings, PrometheusRegistry registry) {
+        this.host = host;
+        this.settings = settings;
+        GaugeWithCallback.builder()
+                .name("tocsin_paging_failed_alerts")
+                .help("Unacknowledged alerts for which every step and fallback has failed.")
+                .labelNames("receiver")
+                .callback(gauge ->
+                        failed.forEach((receiver, alerts) -> gauge.call(alerts.size(), receiver)))
+                .register(registry);
+    }
+
+    @Override
+    public List<Problem> find(Instant now) {
+        withAlarms = host.failedPages();
+        var current = new TreeMap<String, List<Alert>>();
+        withAlarms.forEach((receiver, alerts) ->
+                current.put(receiver, alerts.stream().filter(this::counts).toList()));
+        current.values().removeIf(List::isEmpty);
+        current.forEach((receiver, alerts) -> {
+            if (!failed.containsKey(receiver)) {
+                LOG.atError()
+                        .addKeyValue("receiver", receiver)
+                        .addKeyValue("alerts", Problem.namesOf(alerts))
+                        .log("Every step and fallback of a receiver has failed");
+            }
+        });
+        failed = current;
+        return current.entrySet().stream()
+                .map(each -> problem(each.getKey(), each.getValue(), host.reach()))
+                .toList();
+    }
+
+    /// A failed alarm gets copies instead. If those are off, the other released alerts count, as
+    /// they always have.
+    private boolean counts(Alert alert) {
+        return AlarmLabels.alarm(alert.labels())
+                .filter(alarm ->
+                        settings.get().alerts()
+                                || ProblemKind.PAGING_FAILED.alarm().orElseThrow().equals(alarm))
+                .isEmpty();
+    }
+
+    static Problem problem(String receiver, List<Alert> alerts, Reach reach) {
+        return new Problem(
+                        ProblemKind.PAGING_FAILED,
+                        Labels.of("receiver", receiver),
+                        Problem.State.FIRING,
+                        "Every step and fallback of %s has failed for %s"
+                                .formatted(receiver, Problem.namesOf(alerts)),
+                        "The errors are on the Receivers page, and in `tocsin outbox show`.")
+                .ownedBy(reach.scopeOf(receiver));
+    }
+
+    boolean hasFailed(String receiver, Alert alert) {
+        return withAlarms.getOrDefault(receiver, Set.of()).stream()
+                .anyMatch(each -> each.labels().equals(alert.labels()));
+    }
+
+    /// The receivers whose failures `TocsinPagingFailed` reports now.
+    Set<String> covered() {
+        var covered = new HashSet<String>();
+        if (settings.get().allows(ProblemKind.PAGING_FAILED.alarm().orElseThrow())) {
+            covered.addAll(failed.keySet());
+            failed.keySet().forEach(receiver -> covered.addAll(host.reach().others(receiver)));
+        }
+        return covered;
+    }
+}

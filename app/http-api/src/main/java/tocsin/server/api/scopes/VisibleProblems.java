@@ -1,0 +1,37 @@
+package tocsin.server.api.scopes;
+
+import com.google.common.base.Suppliers;
+
+import tocsin.labels.Scope;
+import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.server.api.tocsin.ProblemService;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The problems that a scope sees: those with its label, and those of the receivers that only its
+/// alerts reach.
+public record VisibleProblems(Supplier<List<ListedProblem>> all, TeamRouting routing)
+        implements ProblemService {
+    @Override
+    public List<ListedProblem> within(Optional<Scope> scope) {
+        if (scope.isEmpty()) {
+            return all.get();
+        }
+        Supplier<VisibleRouting> visible = Suppliers.memoize(() -> routing.visibleTo(scope.get()));
+        return all.get().stream()
+                .filter(each -> {
+                    Problem problem = each.problem();
+                    boolean isOfReceiver =
+                            problem.kind() == ProblemKind.RECEIVER_FAILING
+                                    || problem.kind() == ProblemKind.PAGING_FAILED;
+                    return isOfReceiver
+                            ? visible.get().monitors(problem.subject().get("receiver"))
+                            : scope.get().contains(problem.subject());
+                })
+                .toList();
+    }
+}

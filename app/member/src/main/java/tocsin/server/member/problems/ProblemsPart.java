@@ -1,0 +1,181 @@
+package tocsin.server.member.problems;
+
+import tocsin.loop.EventLoop;
+import tocsin.pipeline.internal.problem.ProblemMonitor;
+import tocsin.problem.internal.Detector;
+import tocsin.problem.internal.Detectors;
+import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.internal.ProblemSettings;
+import tocsin.rules.AlertSink;
+import tocsin.server.member.alerts.OnCallPart;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.environment.Work;
+import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.rules.RulesPart;
+import tocsin.server.member.samples.SampleIngestion;
+import tocsin.server.member.samples.StorePart;
+import tocsin.server.member.sources.SourcesPart;
+import tocsin.server.member.sources.StoppedSenders;
+import tocsin.server.shadow.ShadowMode;
+import tocsin.server.teams.TeamStatus;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Wires the list of problems. The pipeline's detectors run on its loop, and the others on a thread
+/// that may block.
+public final class ProblemsPart {
+    private final Joined with;
+    private final MemberSettings settings;
+    private final Environment environment;
+    private final EventLoop loop;
+    private final ProblemMonitor monitor;
+
+    /// The components that it watches.
+    public record Joined(
+            ActiveConfiguration config,
+            StorePart store,
+            MeshPart mesh,
+            SampleIngestion ingestion,
+            PipelinePart pipeline,
+            OnCallPart onCall,
+            RulesPart rules,
+            SourcesPart sources,
+            DetectorAlerts sent,
+            TeamStatus teams) {}
+
+    public ProblemsPart(
+            Joined with, AlertSink alerts, MemberSettings settings, Environment environment) {
+        this.with = with;
+        this.settings = settings;
+        this.environment = environment;
+        PipelinePart pipeline = with.pipeline();
+        loop = pipeline.loop();
+        monitor =
+                new ProblemMonitor(
+                        new ProblemMonitor.Parts(
+                                loop,
+                                pipeline.pipeline(),
+                                pipeline.onCallHost(),
+                                pipeline.modes(),
+                                alerts::accept,
+                                settings.externalUrl()),
+                        this::config,
+                        environment.registry());
+    }
+
+    /// In shadow mode, each new alert would be a difference from Alertmanager.
+    private ProblemMonitor.Config config() {
+        Configuration current = with.config().current();
+        ProblemSettings problems = current.onCall().problems();
+        return new ProblemMonitor.Config(
+                settings.shadowMode() ? problems.releasedOnly() : problems,
+                current.onCall().heartbeats().values(),
+                with.config().teamLabel(),
+                alerts -> RuleAlertSink.labelled(current.own(), alerts));
+    }
+
+    /// Begins to list problems.
+    ///
+    /// @param outside the detectors of the process around the member
+    public void watch(List<Detector> outside) {
+        var detectors =
+                new Detectors(
+                        Stream.of(withAlerts(), advice(), outside).flatMap(List::stream).toList());
+        environment
+                .executor("problems", Work.CONFIGURATION)
+                .execute(() -> {
+                    try {
+                        while (true) {
+                            List<Problem> found = detectors.find(environment.clock().instant());
+                            loop.surely(() -> monitor.report(found));
+                            environment.sleep(Detectors.INTERVAL);
+                        }
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    /// Begins to raise alerts.
+    public void start() {
+        loop.surely(monitor::start);
+    }
+
+    public List<ListedProblem> current() {
+        return monitor.current();
+    }
+
+    private List<Detector> withAlerts() {
+        return List.of(
+                new FailingRules(with.rules(), with.config()),
+                new RemovedRules(with.config()),
+                new StoppedSenders(with.store().store(), with.pipeline(), with.config()),
+                new LostPeers(with.mesh(), !settings.cluster().peers().isEmpty()),
+                new MachineFaults(with.mesh()),
+                _ -> loop.ask(with.onCall()::problems).get(),
+                with.sent());
+    }
+
+    private List<Detector> advice() {
+        Optional<ShadowMode> shadow = with.pipeline().shadow();
+        return List.of(
+                Detector.quiet(
+                        ProblemKind.SHADOW_MODE,
+                        () ->
+                                shadow.map(_ ->
+                                        "Shadow mode: no notifications are sent. View the report"),
+                        "End shadow mode once the report is clean."),
+                Detector.quiet(
+                        ProblemKind.SHADOW_FAILING,
+                        () -> shadow.flatMap(ShadowMode::problem),
+                        "Check the address of Alertmanager."),
+                Detector.quiet(
+                        ProblemKind.MIXED_MODES,
+                        with.pipeline().modes()::mix,
+                        "Run all members in the same mode."),
+                _ -> configurations().stream().toList(),
+                _ -> with.sources().problems(),
+                _ ->
+                        with.teams().rejections(Optional.empty()).stream()
+                                .map(each ->
+                                        Problem.quiet(
+                                                        ProblemKind.TEAM_CONFIG_REJECTED,
+                                                        "A rejected team configuration is not in"
+                                                                + " force: "
+                                                                + each.id(),
+                                                        "The Teams page has the errors.")
+                                                .ownedBy(each.owner()))
+                                .toList());
+    }
+
+    private Optional<Problem> configurations() {
+        if (!with.mesh().isSettled()) {
+            return Optional.of(
+                            Problem.quiet(
+                                    ProblemKind.JOINING,
+                                    "This member is still joining the cluster",
+                                    "If that lasts, check --cluster.peer."))
+                    .filter(_ -> !settings.cluster().peers().isEmpty());
+        }
+        return Optional.of(
+                        Problem.quiet(
+                                ProblemKind.CONFIG_MISMATCH,
+                                "Cluster degraded: members have different configurations",
+                                "Give all members the same files, and reload them."))
+                .filter(_ ->
+                        with.rules().members().stream()
+                                        .map(each -> List.of(each.rulesHash(), each.routingHash()))
+                                        .distinct()
+                                        .count()
+                                > 1);
+    }
+}

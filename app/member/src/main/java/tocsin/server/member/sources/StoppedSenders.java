@@ -1,0 +1,247 @@
+package tocsin.server.member.sources;
+
+import tocsin.alert.Alert;
+import tocsin.config.internal.SourceTimeout;
+import tocsin.labels.Labels;
+import tocsin.pipeline.internal.problem.DeadSenders;
+import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.Detector;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.Problem.State;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.value.StaleMarker;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
+import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+
+/// Finds a sender that has died while others go on, if an alert has ended for lack of its samples.
+///
+/// Samples do not name their sender. So a sender is a batch of `up` series that stopped together,
+/// without stale markers. An alert is its own if it has more labels in common with one of these
+/// than with any other `up`.
+public final class StoppedSenders implements Detector {
+    /// The last samples of a batch are at most this far apart.
+    private static final Duration TOGETHER = Duration.ofMinutes(2);
+
+    /// An alert that ends sooner after the last sample has seen a real recovery.
+    private static final Duration LAST_EVALUATION = Duration.ofMinutes(2);
+
+    /// The ended alerts that are compared with all targets, for each batch.
+    private static final int MAX_ALERTS = 200;
+
+    private static final List<String> TARGET = List.of("job", "instance");
+
+    private final SeriesSource.Selector up;
+    private final PipelinePart pipeline;
+    private final ActiveConfiguration config;
+    private final SampleBuffer buffer = new SampleBuffer();
+
+    /// The last samples of the batches at the previous search. A sender that only lags has advanced
+    /// since.
+    private Set<Instant> previous = Set.of();
+
+    private record Target(SeriesSource.Series series, Labels labels, Instant last) {}
+
+    public StoppedSenders(SeriesSource store, PipelinePart pipeline, ActiveConfiguration config) {
+        this.up = store.prepare(List.of(SourceActivity.UP));
+        this.pipeline = pipeline;
+        this.config = config;
+    }
+
+    @Override
+    public Duration pause() {
+        return Duration.ofSeconds(30);
+    }
+
+    @Override
+    public List<Problem> find(Instant now)
+            throws SourceException, InterruptedException, ExecutionException {
+        Configuration current = config.current();
+        if (current.rules().isEmpty() || current.sourceTimeout().isOff()) {
+            return List.of();
+        }
+        var stopped = new ArrayList<Target>();
+        var others = new ArrayList<Target>();
+        long from = now.minus(Problem.MAYBE_INTENDED).minus(TOGETHER).toEpochMilli();
+        for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
+            Optional<Instant> last =
+                    SourceActivity.isOwn(series.labels())
+                            ? Optional.empty()
+                            : lastSample(series, now);
+            if (last.isPresent() && last.get().toEpochMilli() > from) {
+                var target = new Target(series, series.labels(), last.get());
+                (!StaleMarker.is(buffer.value(0)) && isOverdue(target, current.sourceTimeout(), now)
+                                ? stopped
+                                : others)
+                        .add(target);
+            }
+        }
+        // If all have stopped, the source is silent.
+        List<List<Target>> batches =
+                stopped.isEmpty() || others.isEmpty()
+                        ? List.of()
+                        : batches(withoutRenamed(stopped, others));
+        if (batches.isEmpty()) {
+            return List.of();
+        }
+        List<Alert> ended = endedAlerts(current, now);
+        DeadSenders reported =
+                pipeline.loop()
+                        .ask(() ->
+                                DeadSenders.besides(
+                                        ProblemKind.SAMPLES_STOPPED,
+                                        pipeline.pipeline().views(),
+                                        config.teamLabel()))
+                        .get();
+        var found = new HashMap<Labels, Problem>();
+        batches.stream()
+                .filter(batch -> batch.getFirst().last().plus(Problem.MAYBE_INTENDED).isAfter(now))
+                .flatMap(batch -> problem(batch, others, ended, reported).stream())
+                .forEach(each -> found.putIfAbsent(each.subject(), each));
+        previous =
+                batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
+        return List.copyOf(found.values());
+    }
+
+    private Optional<Instant> lastSample(SeriesSource.Series series, Instant until)
+            throws SourceException {
+        buffer.clear();
+        series.last(until.minus(Duration.ofHours(1)).toEpochMilli(), until.toEpochMilli(), buffer);
+        return buffer.size() == 0
+                ? Optional.empty()
+                : Optional.of(Instant.ofEpochMilli(buffer.timestamp(0)));
+    }
+
+    private boolean isOverdue(Target target, SourceTimeout timeout, Instant now)
+            throws SourceException {
+        return target.last().plus(timeout.shortest()).isBefore(now)
+                && lastSample(target.series(), target.last().minusMillis(1))
+                        .filter(before ->
+                                target.last()
+                                        .plus(
+                                                timeout.of(
+                                                        Optional.of(
+                                                                Duration.between(
+                                                                        before, target.last()))))
+                                        .isBefore(now))
+                        .isPresent();
+    }
+
+    /// A change of external labels ends each series, and starts another for the same target.
+    private List<Target> withoutRenamed(List<Target> stopped, List<Target> others)
+            throws SourceException {
+        Map<Labels, List<Target>> byAddress =
+                others.stream()
+                        .collect(Collectors.groupingBy(each -> each.labels().retain(TARGET)));
+        var left = new ArrayList<Target>();
+        for (Target target : stopped) {
+            boolean isRenamed = false;
+            for (Target other : byAddress.getOrDefault(target.labels().retain(TARGET), List.of())) {
+                isRenamed |= lastSample(other.series(), target.last()).isEmpty();
+            }
+            if (!isRenamed) {
+                left.add(target);
+            }
+        }
+        return left;
+    }
+
+    /// The newest come first, also within a batch.
+    private static List<List<Target>> batches(List<Target> stopped) {
+        var batches = new ArrayList<List<Target>>();
+        for (Target target :
+                stopped.stream().sorted(Comparator.comparing(Target::last).reversed()).toList()) {
+            if (batches.isEmpty()
+                    || target.last().plus(TOGETHER).isBefore(batches.getLast().getFirst().last())) {
+                batches.add(new ArrayList<>());
+            }
+            batches.getLast().add(target);
+        }
+        return batches;
+    }
+
+    private List<Alert> endedAlerts(Configuration current, Instant now)
+            throws InterruptedException, ExecutionException {
+        Set<String> names =
+                current.liveRules().stream()
+                        .flatMap(group -> group.rules().stream())
+                        .map(RuleSpec::name)
+                        .collect(Collectors.toSet());
+        return pipeline.loop().ask(() -> pipeline.pipeline().views().all()).get().stream()
+                .filter(alert -> alert.isResolved(now) && names.contains(alert.name()))
+                .toList();
+    }
+
+    private Optional<Problem> problem(
+            List<Target> batch, List<Target> others, List<Alert> ended, DeadSenders reported) {
+        Instant last = batch.getFirst().last();
+        Labels first = AlarmLabels.withoutReplica(batch.getFirst().labels());
+        Labels sender =
+                first.without(List.of(Labels.METRIC_NAME, "job", "instance"))
+                        .filter(name ->
+                                batch.stream()
+                                        .allMatch(each ->
+                                                each.labels().get(name).equals(first.get(name))));
+        // A Prometheus that restarts without a target writes no stale marker for it.
+        if (batch.size() == 1 && inCommon(sender, others) == sender.size()) {
+            return Optional.empty();
+        }
+        List<Alert> lost =
+                ended.stream()
+                        .filter(alert ->
+                                alert.startsAt().isBefore(last.plus(LAST_EVALUATION))
+                                        && alert.endsAt().isAfter(last.plus(LAST_EVALUATION)))
+                        .filter(alert -> SourceGroups.mayHold(sender, alert.labels()))
+                        .limit(MAX_ALERTS)
+                        .filter(alert ->
+                                inCommon(alert.labels(), batch) > inCommon(alert.labels(), others))
+                        .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Problem(
+                                ProblemKind.SAMPLES_STOPPED,
+                                sender,
+                                previous.contains(last) && !reported.includes(sender, last)
+                                        ? State.FIRING
+                                        : State.PENDING,
+                                "Alerts have ended only because the samples of %d target(s)%s stopped at %s"
+                                        .formatted(
+                                                batch.size(),
+                                                sender.isEmpty() ? "" : " with " + sender,
+                                                last.truncatedTo(ChronoUnit.SECONDS)),
+                                "Check the Prometheus that scrapes "
+                                        + batch.getFirst().labels().retain(TARGET)
+                                        + ". This alert will end within an hour even if it stays"
+                                        + " away."));
+    }
+
+    /// The most labels that one of the targets has in common with these.
+    private static int inCommon(Labels all, List<Target> targets) {
+        Labels labels = AlarmLabels.withoutReplica(all);
+        return targets.stream()
+                .mapToInt(target ->
+                        labels.filter(name -> labels.get(name).equals(target.labels().get(name)))
+                                .size())
+                .max()
+                .orElse(0);
+    }
+}

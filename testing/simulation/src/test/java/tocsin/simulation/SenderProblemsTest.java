@@ -1,0 +1,193 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.simulation.ProblemSite.NO_RULES;
+import static tocsin.simulation.ProblemSite.ROUTES;
+import static tocsin.simulation.ProblemSite.rule;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.notify.Delivery;
+import tocsin.promql.value.StaleMarker;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/// Who hears of it when a Prometheus dies.
+@Tag("long")
+final class SenderProblemsTest {
+
+    private static final Labels WATCHDOG = Labels.of("alertname", "Watchdog", "cluster", "eu");
+    private static final String EXPIRED = "TocsinWatchdogExpired";
+    private static final String STOPPED = "TocsinSamplesStopped";
+
+    private ProblemSite site;
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    private void post(int members, String own, Labels... alerts) {
+        site = new ProblemSite(members, ROUTES, own, NO_RULES);
+        site.posted.addAll(List.of(alerts));
+        site.pass(6);
+    }
+
+    private void twoSites(int members, String own) {
+        site = new ProblemSite(members, ROUTES, own, rule("DiskFull", "full > 0"));
+        site.scrape("us", "up");
+        scrapeEu();
+        site.pass(4);
+    }
+
+    private void scrapeEu() {
+        site.scrape("eu", "up");
+        site.scrape("eu", "full");
+    }
+
+    @Test
+    void anExpiredWatchdogIsReportedOnceUntilItIsBack() {
+        post(3, "{}", WATCHDOG.with("replica", "a"), WATCHDOG.with("replica", "b"));
+        site.posted.remove(WATCHDOG.with("replica", "a"));
+        assertThat(site.pass(15)).isEmpty();
+        site.posted.clear();
+        assertThat(site.pass(11)).containsExactly("chat +" + EXPIRED);
+        site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
+        assertThat(site.pass(12)).isEmpty();
+        site.posted.add(WATCHDOG.with("replica", "a"));
+        assertThat(site.pass(6)).containsExactly("chat -" + EXPIRED);
+    }
+
+    @Test
+    void aRetiredPrometheusIsForgottenWithinAnHour() {
+        post(1, "{}", WATCHDOG);
+        site.posted.clear();
+        assertThat(site.pass(60)).containsExactly("chat +" + EXPIRED, "chat -" + EXPIRED);
+    }
+
+    @Test
+    void restartsAResolutionAndAScriptStayQuiet() {
+        post(1, "{}", WATCHDOG);
+        site.posted.clear();
+        assertThat(site.pass(7)).isEmpty();
+        site.posted.add(WATCHDOG);
+        assertThat(site.pass(6)).isEmpty();
+        site.posted.clear();
+        site.downtime(20);
+        assertThat(site.pass(2)).isEmpty();
+        site.posted.add(WATCHDOG);
+        assertThat(site.pass(6)).isEmpty();
+        site.posted.clear();
+        var _ =
+                site.first()
+                        .post(now ->
+                                new Alert(
+                                        WATCHDOG,
+                                        Labels.EMPTY,
+                                        now.minusSeconds(300),
+                                        now,
+                                        now,
+                                        "",
+                                        false));
+        var _ =
+                site.first()
+                        .post(now ->
+                                new Alert(
+                                        WATCHDOG.with("cluster", "script"),
+                                        Labels.EMPTY,
+                                        now.minusSeconds(3600),
+                                        now.plusSeconds(300),
+                                        now,
+                                        "",
+                                        true));
+        assertThat(site.pass(20)).isEmpty();
+    }
+
+    @Test
+    void aHeartbeatReplacesIt() {
+        post(
+                1,
+                "on_call: {heartbeats: {eu: {timeout: 5m, matchers: [alertname=Watchdog], labels:"
+                        + " {severity: critical}}}}",
+                WATCHDOG);
+        site.posted.clear();
+        assertThat(site.pass(20)).containsExactly("pager +TocsinHeartbeatMissing");
+        assertThat(site.problems()).containsExactly("heartbeat_missing firing");
+    }
+
+    @Test
+    void oneDeadSenderOfTwoIsReportedUntilItIsBack() {
+        twoSites(3, "{}");
+        site.stopScraping("eu");
+        assertThat(site.pass(15)).containsExactly("chat +" + STOPPED);
+        assertThat(site.delivered.get(STOPPED).labels().get("cluster")).isEqualTo("eu");
+        scrapeEu();
+        assertThat(site.pass(8)).containsExactly("chat -" + STOPPED);
+    }
+
+    @Test
+    void aDeadShardIsReportedAndForgottenWithinAnHour() {
+        twoSites(1, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}");
+        site.stopScraping("eu");
+        site.series.put(
+                Labels.of("__name__", "up", "cluster", "eu", "job", "node", "instance", "other"),
+                1.0);
+        assertThat(site.pass(60)).containsExactly("chat +" + STOPPED, "chat -" + STOPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stale markers", "one target", "new labels", "no alert", "recovered"})
+    void harmlessEndsOfSamplesStayQuiet(String how) {
+        twoSites(1, "{}");
+        switch (how) {
+            case "stale markers", "recovered" -> {
+                double last = how.equals("recovered") ? 0 : StaleMarker.VALUE;
+                site.series.replaceAll(
+                        (labels, value) -> labels.get("cluster").equals("eu") ? last : value);
+                site.pass(1);
+                site.stopScraping("eu");
+            }
+            case "one target" ->
+                    site.series.keySet().removeIf(labels -> labels.get("instance").equals("eu1"));
+            case "new labels" ->
+                    List.copyOf(site.series.keySet())
+                            .forEach(labels ->
+                                    site.series.put(
+                                            labels.with("cluster", "new"),
+                                            site.series.remove(labels)));
+            default -> site.stopScraping("us");
+        }
+        assertThat(site.pass(20)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{}", "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}"})
+    void aPrometheusThatSentSamplesAndAlertsIsReportedOnce(String own) {
+        twoSites(1, own);
+        site.posted.add(WATCHDOG);
+        site.pass(4);
+        site.posted.clear();
+        site.stopScraping("eu");
+        assertThat(site.pass(70)).filteredOn(each -> each.contains("+")).hasSize(1);
+    }
+
+    @Test
+    void aSilentSourceAvoidsTheBrokenPagerAndCanBeTurnedOff() {
+        twoSites(1, "external_labels: {region: west}");
+        site.broken.put("pager", new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401"));
+        site.series.clear();
+        assertThat(site.pass(20)).containsExactly("chat +TocsinSourceSilent");
+        site.reload(
+                ROUTES, "problems: {disable: [TocsinSourceSilent]}", rule("DiskFull", "full > 0"));
+        assertThat(site.pass(21)).containsExactly("chat -TocsinSourceSilent");
+    }
+}
