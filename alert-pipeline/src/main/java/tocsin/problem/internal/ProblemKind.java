@@ -46,6 +46,7 @@ public enum ProblemKind {
     PEER_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinPeerLost", Outlet.RULES)),
     CLOCK_SKEWED(Level.WARNING, "cluster", Alarm.after(10, "TocsinClockSkewed", Outlet.RULES)),
 
+    STATE_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinStateLost", Outlet.RULES)),
     OVERLOADED(Level.WARNING, "status", Alarm.released("TocsinOverloaded", Outlet.DETECTOR)),
     LOOP_STALLED(Level.WARNING, "status"),
     MIXED_MODES(Level.WARNING, "cluster"),

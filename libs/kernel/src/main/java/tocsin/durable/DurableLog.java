@@ -53,6 +53,7 @@ public final class DurableLog implements RecordLog {
 
     private final AtomicLong size = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
+    private volatile boolean hasLostRecords;
     private volatile long compactAt = SMALLEST_COMPACTION;
     private volatile boolean compacting;
     private volatile @Nullable IOException lastError;
@@ -187,6 +188,7 @@ public final class DurableLog implements RecordLog {
                     report(file, content);
                 }
             } catch (IOException e) {
+                hasLostRecords = true;
                 LOG.error(
                         "Reading a log segment failed; its entries will be copied from peers if"
                                 + " possible",
@@ -197,6 +199,9 @@ public final class DurableLog implements RecordLog {
 
     private void report(Path file, Segment.Content content) {
         lost.addAndGet(content.lost());
+        if (content.gaps().getFirst().to() < content.size()) {
+            hasLostRecords = true;
+        }
         String aside;
         try {
             aside = Segment.setAside(file, content).toString();
@@ -440,6 +445,12 @@ public final class DurableLog implements RecordLog {
     /// The corrupt bytes that recovery found.
     public long lost() {
         return lost.get();
+    }
+
+    /// Whether recovery has lost more than the end of a segment, which a crash can leave
+    /// unfinished.
+    public boolean hasLostRecords() {
+        return hasLostRecords;
     }
 
     void closeChannel() throws IOException {

@@ -51,6 +51,21 @@ final class DurableLogTest {
     }
 
     @Test
+    void onlyDamageBeforeTheTailCountsAsLostRecords() throws Exception {
+        for (boolean inTail : List.of(true, false)) {
+            write("one", "two");
+            byte[] bytes = Files.readAllBytes(newest());
+            bytes[inTail ? bytes.length - 1 : Segment.HEADER] = 0;
+            Files.write(newest(), bytes);
+            try (var disk = new DiskThread("disk")) {
+                var log = DurableLog.open(folder, disk);
+                log.recover(_ -> {});
+                assertThat(log.hasLostRecords()).isNotEqualTo(inTail);
+            }
+        }
+    }
+
+    @Test
     void recordsAfterALongCorruptRangeAreRecovered() throws Exception {
         write("one");
         Path last = newest();

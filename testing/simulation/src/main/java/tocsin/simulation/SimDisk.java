@@ -30,6 +30,7 @@ final class SimDisk implements MapLogs {
     private final Set<String> touched = new TreeSet<>();
     private double refusals;
     private boolean full;
+    private boolean corrupt;
     private long diedAt;
     private Optional<Path> marked = Optional.empty();
 
@@ -50,6 +51,17 @@ final class SimDisk implements MapLogs {
     @Override
     public Optional<String> error() {
         return full ? Optional.of("no space left") : Optional.empty();
+    }
+
+    /// Loses the records of a map, as a start finds out.
+    void corrupt(String map) {
+        safe.remove(map);
+        corrupt = true;
+    }
+
+    @Override
+    public boolean hasLostRecords() {
+        return corrupt;
     }
 
     @Override

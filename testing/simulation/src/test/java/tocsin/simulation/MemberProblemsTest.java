@@ -10,11 +10,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +160,31 @@ final class MemberProblemsTest {
         assertThat(site.pass(15)).containsExactly("chat +TocsinDiskFailing");
         disk.full(false);
         assertThat(site.pass(8)).containsExactly("chat -TocsinDiskFailing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,false", "3,false", "1,true", "3,true"})
+    void lostStateIsReportedForUnderAnHourUnlessPeersRestoreIt(int members, boolean samples)
+            throws IOException {
+        site = new ProblemSite(members, ROUTES, "{}", NO_RULES);
+        site.scrape("eu", "up");
+        site.pass(3);
+        Instant now = site.cluster.time.now();
+        for (SimMember member : site.cluster.live().values()) {
+            member.store().replica().flushHead(now.toEpochMilli(), now);
+        }
+        Path block = site.first().store().replica().blocks().getFirst().folder();
+        site.cluster.crash("a");
+        if (samples) {
+            Files.delete(block.resolve("index"));
+        } else {
+            site.cluster.disk("a").corrupt("silences");
+        }
+        site.cluster.start("a");
+        assertThat(site.pass(60))
+                .isEqualTo(
+                        members == 1
+                                ? List.of("chat +TocsinStateLost", "chat -TocsinStateLost")
+                                : List.of());
     }
 }

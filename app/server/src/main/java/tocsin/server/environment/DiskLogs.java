@@ -65,4 +65,9 @@ final class DiskLogs implements MapLogs {
     public Optional<String> error() {
         return logs.values().stream().flatMap(log -> log.trouble().stream()).findFirst();
     }
+
+    @Override
+    public boolean hasLostRecords() {
+        return logs.values().stream().anyMatch(DurableLog::hasLostRecords);
+    }
 }

@@ -252,6 +252,11 @@ public final class MeshPart {
         return logs.error();
     }
 
+    /// Whether some of the stored state was unreadable at the start.
+    public boolean hasLostRecords() {
+        return logs.hasLostRecords();
+    }
+
     /// The state of members and maps.
     public MeshView inDetail() {
         return mesh.view();

@@ -8,4 +8,7 @@ import java.util.Optional;
 public interface MapLogs extends LogStores {
     /// The error that keeps a log from being written, if any. Thread-safe.
     Optional<String> error();
+
+    /// Whether stored records were unreadable at the start. Thread-safe.
+    boolean hasLostRecords();
 }

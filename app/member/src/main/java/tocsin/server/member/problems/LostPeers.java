@@ -1,7 +1,6 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
-import tocsin.mesh.internal.UnreachablePeer;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.Problem.State;
@@ -46,9 +45,7 @@ final class LostPeers implements Detector {
             return List.of();
         }
         Optional<String> cause =
-                mesh.reachability().unreachable().stream()
-                        .findFirst()
-                        .map(UnreachablePeer::message);
+                mesh.reachability().unreachable().stream().findFirst().map(peer -> peer.message());
         hasLost |= hasVanished;
         State state;
         if (cause.isPresent()

@@ -121,6 +121,7 @@ public final class ProblemsPart {
                 new StoppedSenders(with.store().store(), with.pipeline(), with.config()),
                 new LostPeers(with.mesh(), !settings.cluster().peers().isEmpty()),
                 new MachineFaults(with.mesh()),
+                new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
                 _ -> loop.ask(with.onCall()::problems).get(),
                 with.sent());
     }

@@ -29,6 +29,7 @@ import tocsin.storage.replication.ReplicationStatus;
 import tocsin.storage.replication.SampleReplication;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -169,6 +170,12 @@ public final class SampleIngestion implements SampleCoverage {
     public void membershipSettled() {
         settled = true;
         replication.ifPresent(SampleReplication::membershipSettled);
+    }
+
+    /// For each damaged block that no peer has replaced, when it was found. That is unknown if it
+    /// could not be marked.
+    public List<Optional<Instant>> damage() {
+        return integrity().damaged().stream().map(block -> block.foundAt()).toList();
     }
 
     @Override
