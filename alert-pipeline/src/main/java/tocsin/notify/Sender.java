@@ -181,8 +181,7 @@ record Sender(
                 used.settings() == first.current().get().settings()
                         ? response
                         : ofReplacedDestination(response);
-        metrics.attempted(
-                used.name(), place.receiver(), took, result instanceof Delivery.Delivered);
+
         if (parts.size() > 1 && result instanceof Delivery.Delivered(_, String reply)) {
             outboxMetrics.digested(place, parts.size());
 
@@ -195,6 +194,8 @@ record Sender(
             parts.forEach(part -> part.done().accept(result, details));
         }
         if (recipients(parts).isEmpty()) {
+            metrics.attempted(
+                    used.name(), place.receiver(), took, result instanceof Delivery.Delivered);
             request.destination.attempted(
                     request.permit, first.target(), result, took, used.notifier().recordsOnly());
         } else {

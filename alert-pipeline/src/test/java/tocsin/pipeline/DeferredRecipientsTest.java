@@ -2,6 +2,8 @@ package tocsin.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +117,15 @@ final class DeferredRecipientsTest {
         world.advance(20);
         assertThat(duty).containsExactly("10s firing", "610s firing");
         assertThat(world.requests).allMatch(each -> each.receiver().equals("pager"));
+        for (Member member : members.values()) {
+            var failures =
+                    member
+                            .metrics
+                            .scrape(name -> name.matches("alertmanager_notif.*_failed.*"))
+                            .stream()
+                            .flatMap(each -> ((CounterSnapshot) each).getDataPoints().stream());
+            assertThat(failures).isNotEmpty().allMatch(each -> each.getValue() == 0);
+        }
     }
 
     /// After the time for retries, only a mail to all recipients can reach the deferred one.
