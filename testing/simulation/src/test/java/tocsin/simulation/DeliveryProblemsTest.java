@@ -105,6 +105,13 @@ final class DeliveryProblemsTest {
     }
 
     @Test
+    void aQuotaThatIsUsedUpIsNoMereRateLimit() {
+        start(1, ROUTES, "{}", CRITICAL);
+        site.broken.put("pager", new Delivery.Refused(Delivery.Reason.RATE_LIMITED, "429"));
+        assertThat(site.pass(3)).containsExactly("chat +" + FAILING);
+    }
+
+    @Test
     void downtimeOfTocsinIsNoOutageOfAReceiver() {
         start(1, ROUTES, "{}", CRITICAL);
         site.broken.put("pager", DOWN);

@@ -112,7 +112,7 @@ final class FailingReceivers implements Detector {
 
     private State state(String receiver, Letter entry, Letter attempt, Instant now) {
         boolean isDead = attempt.state() == Letter.State.DEAD;
-        if (attempt.reason().equals(Delivery.Reason.RATE_LIMITED.label())
+        if ((!isDead && attempt.reason().equals(Delivery.Reason.RATE_LIMITED.label()))
                 || !firedAfter(entry, now.minus(Problem.MAYBE_INTENDED))) {
             return State.QUIET;
         }
