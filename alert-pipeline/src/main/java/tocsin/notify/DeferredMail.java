@@ -10,11 +10,6 @@ import tocsin.nflog.LogKey;
 import tocsin.replica.Codec;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.WriteResult;
-/// Stores which recipients still lack a mail that others have got. Confined to the pipeline's loop.
-///
-/// Such a mail counts as delivered, so its group goes on and no peer repeats it. The rest is an
-// entry of the outbox, which the group's [DeliveryRunner] plans whenever it has nothing newer to
-// send.
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
+/// Stores which recipients still lack a mail that others have got. Confined to the pipeline's loop.
+///
+/// Such a mail counts as delivered, so its group goes on and no peer repeats it. The rest is an
+/// entry of the outbox, which the group's [DeliveryRunner] plans whenever it has nothing newer to
+/// send.
 final class DeferredMail {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredMail.class);
 

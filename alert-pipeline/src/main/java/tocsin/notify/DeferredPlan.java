@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 ///
 /// @param muted the firing alerts that are left out
 /// @param abandoned why the mail is not retried any more, if it is not
-
 record DeferredPlan(
         DeferredMail.Waiting waiting,
         Selection selection,

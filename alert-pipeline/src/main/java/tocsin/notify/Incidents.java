@@ -7,9 +7,6 @@ import tocsin.history.Recorder;
 import tocsin.history.internal.detail.Detail;
 import tocsin.incident.IncidentKey;
 import tocsin.incident.internal.Continuity.Evidence;
-/// Begins the incidents that [Continuity] finds new. It resets the notification log, the timers of
-// steps and the acknowledgement together, on every route of the alert. Confined to the pipeline's
-// loop.
 import tocsin.incident.internal.NewIncident;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
@@ -26,6 +23,9 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
+/// Begins the incidents that [Continuity] finds new. It resets the notification log, the timers of
+/// steps and the acknowledgement together, on every route of the alert. Confined to the pipeline's
+/// loop.
 final class Incidents {
     private final DeliveryStore store;
     private final TargetResolver targets;

@@ -16,7 +16,6 @@ import java.time.Instant;
 /// has any other later start: a flap between two flushes, a restarted
 ///   Prometheus, the other replica                                         same
 /// ```
-
 public final class Continuity {
     /// What shows that the known incident has ended, or may have. The history stores the names.
     public enum Evidence {

@@ -8,5 +8,4 @@ import java.time.Instant;
 ///
 /// @param boundary what was recorded about the alert up to this time belongs to the earlier
 ///   incident. What is newer stays, so several members can begin one incident
-
 public record NewIncident(Alert alert, Continuity.Evidence reason, Instant boundary) {}

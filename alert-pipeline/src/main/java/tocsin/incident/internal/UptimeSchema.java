@@ -6,13 +6,13 @@ import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Versioned;
-/// The replicated map `uptime`: the periods in which any member ran, by their start. The later end
-// wins.
 
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
+/// The replicated map `uptime`: the periods in which any member ran, by their start. The later end
+/// wins.
 public final class UptimeSchema implements MapSchema<Instant, UptimeSchema.Period> {
     private static final int VERSION = 1;
 
@@ -20,6 +20,8 @@ public final class UptimeSchema implements MapSchema<Instant, UptimeSchema.Perio
             Comparator.comparing((Period period) -> period.backup().orElse(Instant.MIN))
                     .thenComparing(Period::end);
 
+    /// A time without a long gap.
+    ///
     /// @param backup when the backup was taken, if the period began with a restore
     public record Period(Instant end, Optional<Instant> backup) {}
 

@@ -5,8 +5,6 @@ import tocsin.incident.internal.NewIncident;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.StepPages;
-/// What the rest of the pipeline needs of delivery, beyond the methods of `Notifications`. Confined
-// to the pipeline's loop.
 import tocsin.receipt.internal.Replies;
 
 import java.util.List;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
+/// What the rest of the pipeline needs of delivery, beyond the methods of `Notifications`. Confined
+/// to the pipeline's loop.
 public interface DeliveryControl {
     /// The pages of escalations.
     StepPages steps();

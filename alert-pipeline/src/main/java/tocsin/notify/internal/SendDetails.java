@@ -5,15 +5,15 @@ import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
-/// The fields of one request and its result for which `Notification` and `Delivery` have no room.
-///
-/// They are bound to the thread that calls `Notifier.send`, so they pass through any notifier that
-// wraps another. Read the result's fields once that call has returned.
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+/// The fields of one request and its result for which `Notification` and `Delivery` have no room.
+///
+/// They are bound to the thread that calls `Notifier.send`, so they pass through any notifier that
+/// wraps another. Read the result's fields once that call has returned.
 public final class SendDetails {
     private static final ScopedValue<SendDetails> CURRENT = ScopedValue.newInstance();
 
@@ -28,6 +28,8 @@ public final class SendDetails {
         this(Map.of(), List.of());
     }
 
+    /// A request that the pipeline has planned.
+    ///
     /// @param recipients the only ones to send it to; empty for all
     public SendDetails(Map<Fingerprint, Urgency> urgency, List<String> recipients) {
         this.urgency = urgency;

@@ -6,7 +6,6 @@ import tocsin.receipt.internal.FollowUp;
 import java.util.Optional;
 
 /// Finds the [FollowUp] behind the released type of an integration.
-
 public final class IntegrationFollowUp {
     private IntegrationFollowUp() {}
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Finds the problems of one part of a member. Its calls never overlap.
-
 @FunctionalInterface
 public interface Detector {
     /// What is wrong now. Problems of a kind with an alert have different subjects.

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 /// Runs detectors, each at its own pace. One that fails keeps its last result, and is a problem
 /// itself. Not thread-safe.
-
 public final class Detectors {
     /// The time between two rounds.
     public static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -6,5 +6,4 @@ import java.util.Optional;
 /// A problem as a member lists it, with the state that its alert really has.
 ///
 /// @param since when this member first saw it, or the start of its alert if that is earlier
-
 public record ListedProblem(Problem problem, Instant since, Optional<String> team) {}

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 ///   team's label
 /// @param summary what is wrong
 /// @param advice what to do
-
 public record Problem(
         ProblemKind kind, Labels subject, State state, String summary, String advice) {
     /// For how long something is reported that may be gone on purpose. Its resolution then arrives

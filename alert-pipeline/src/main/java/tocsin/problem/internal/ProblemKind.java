@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 /// The kinds of problem, in the order of the banner. `docs/reference/problems.md` has a row for
 /// each.
-
 public enum ProblemKind {
     SHADOW_FAILING(Level.CRITICAL, "shadow"),
     PAGING_FAILED(

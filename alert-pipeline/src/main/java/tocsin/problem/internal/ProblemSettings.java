@@ -9,7 +9,6 @@ import java.util.Set;
 /// @param disabled alert names
 /// @param lastResort a receiver
 /// @param stopWatchdog whether an alert that needs the last resort inhibits `Watchdog`
-
 public record ProblemSettings(
         boolean alerts, Set<String> disabled, Optional<String> lastResort, boolean stopWatchdog) {
     public static final ProblemSettings DEFAULT =

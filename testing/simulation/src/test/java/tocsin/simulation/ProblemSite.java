@@ -22,7 +22,6 @@ import java.util.TreeSet;
 
 /// Whole members with the usual routes and default timers, and with senders and receivers that a
 /// test can break.
-
 final class ProblemSite implements AutoCloseable {
     static final String ROUTES =
             """

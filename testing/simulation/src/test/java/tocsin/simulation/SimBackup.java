@@ -1,8 +1,6 @@
 package tocsin.simulation;
 
 import tocsin.server.files.RestoreMarker;
-/// The maps of a member, as `tocsin backup` takes them. Its samples are those that it has when it
-// stops.
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 
+/// The maps of a member, as `tocsin backup` takes them. Its samples are those that it has when it
+/// stops.
 record SimBackup(String name, Path directory, Instant at, Map<String, Iterable<byte[]>> maps) {
     static SimBackup of(SimCluster cluster, String name) {
         SimMember member = cluster.live().get(name);

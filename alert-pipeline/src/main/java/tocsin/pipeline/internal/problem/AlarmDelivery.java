@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 
 /// Reads from the notification log and the outbox whether an alert about a problem has reached
 /// anybody. Confined to the pipeline's loop.
-
 record AlarmDelivery(AlertPipeline pipeline, OnCallHost host, PagingFailures paging) {
     /// For how long its delivery may be retried. Less wakes the pager for a hiccup of the chat.
     private static final Duration MAX_RETRY = Duration.ofMinutes(2);

@@ -11,7 +11,6 @@ import java.util.Set;
 
 /// Decides when invalid files raise `TocsinConfigInvalid`. Its labels do not name the member, so
 /// one mistake is one alert.
-
 final class InvalidConfig {
     /// Files that belong together can change a moment apart, and the next reload then succeeds.
     private static final Duration PENDING = Duration.ofSeconds(30);

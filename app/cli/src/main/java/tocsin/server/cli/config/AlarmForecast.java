@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Says who would hear of it if the default receiver broke, while nothing is muted.
-
 final class AlarmForecast {
     private AlarmForecast() {}
 

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /// Lists the built-in alerts that their detectors send themselves, as they pass, and drops those
 /// that are turned off. Thread-safe.
-
 public final class DetectorAlerts implements Detector {
     private final ActiveConfiguration config;
     private final Map<Labels, Alert> sent = new ConcurrentHashMap<>();

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds out whether a live rule reads the samples of a source. Not thread-safe.
-
 final class SourceReaders {
     /// The series of a source are those from this time before its last sample.
     private static final Duration WINDOW = Duration.ofHours(1);
