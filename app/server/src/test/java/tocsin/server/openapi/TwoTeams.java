@@ -125,6 +125,8 @@ inhibit_rules: [{source_matchers: [inhibits=yes], target_matchers: [inhibited=ye
                 "tocsin.yml",
 """
 evaluation: {late_data_tolerance: 0s}
+# It would appear after a minute, and so only on a slow machine.
+problems: {disable: [TocsinReceiverFailing]}
 scopes:
   label: team
   teams:
