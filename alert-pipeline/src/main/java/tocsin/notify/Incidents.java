@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
-/// Begins the incidents that [Continuity] finds new. It resets the notification log, the timers of
+/// Begins the incidents that `Continuity` finds new. It resets the notification log, the timers of
 /// steps and the acknowledgement together, on every route of the alert. Confined to the pipeline's
 /// loop.
 final class Incidents {
