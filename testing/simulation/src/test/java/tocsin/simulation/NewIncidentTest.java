@@ -72,7 +72,7 @@ final class NewIncidentTest {
     @ParameterizedTest
     @CsvSource({
         "NONE, PT1M, ''",
-        "RETURNING_MEMBER, PT25M, ''",
+        "RETURNING_MEMBER, PT25M, +TocsinPeerLost",
         "SHORT_OUTAGE, PT1M, ''",
         "OUTAGE, PT1H, +LaterStart",
         "RESTORE, PT1M, +LaterStart",
