@@ -59,6 +59,13 @@ public final class Renderer implements Words {
         return new Renderer(other, defaults, listener, markup, escapedTemplates);
     }
 
+    /// A renderer for the alerts of a webhook payload.
+    public Renderer forPayload(WebhookBody body) {
+        Renderer other = about(body.told());
+        other.words = defaults.wording().about(other.notification, body.truncated());
+        return other;
+    }
+
     /// A renderer that escapes the output of built-in templates wherever a field contains it, so
     /// that a label cannot become a mention. What users' own templates write is unchanged, and so
     /// is [#exact].

@@ -3,6 +3,7 @@ package tocsin.integration;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.template.MarkedTemplates;
 import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
@@ -16,12 +17,15 @@ import java.util.regex.Pattern;
 
 /// A tree of templates, such as a webhook's `payload`. Keys and values are rendered, and each value
 /// is then parsed as YAML: `{{ .Alerts | len }}` gives a number and `{{ .Alerts | toJson }}` a
-/// list. A value whose template starts with `{{/* text */}}` is not parsed.
+/// list. A value whose template starts with `{{/* text */}}`, or in Mustache with `{{! text }}`, is
+/// not parsed.
 public final class Structured {
     /// It is a comment, so that Alertmanager and older members accept the template. It is looked
     /// for before rendering, so that no label can supply it.
     private static final Pattern TEXT_MARKER =
-            Pattern.compile("\\s*\\{\\{(- )?/\\*\\s*text\\s*\\*/( -)?}}");
+            Pattern.compile(
+                    "\\s*\\{\\{(- )?/\\*\\s*text\\s*\\*/( -)?}}|"
+                            + MarkedTemplates.mark("\\s*\\{\\{!\\s*text\\s*}}"));
 
     private final @Nullable Object tree;
 

@@ -20,7 +20,14 @@ import java.util.Optional;
 public record TemplateWording(Templates templates, String externalUrl) implements Wording {
     @Override
     public Words about(Notification notification) {
-        return new Expanded(templates, data(notification, notification.routeLabels()));
+        return about(notification, 0);
+    }
+
+    @Override
+    public Words about(Notification notification, int truncatedAlerts) {
+        Facts facts = facts(notification, notification.routeLabels(), externalUrl);
+        return new Expanded(
+                templates, TemplateData.of(facts, notification.groupKey(), truncatedAlerts));
     }
 
     /// The template data for a notification with these route labels.

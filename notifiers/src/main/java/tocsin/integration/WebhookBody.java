@@ -10,28 +10,15 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.internal.SendDetails;
-import tocsin.template.TemplateData;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
 import java.util.List;
-import java.util.Locale;
 
 /// Alertmanager's webhook payload, with its field order and HTML escaping.
 public final class WebhookBody {
     private static final JsonFactory JSON = new JsonFactory();
-    private static final String NEVER = "0001-01-01T00:00:00Z";
-    private static final DateTimeFormatter RFC3339_NANO =
-            new DateTimeFormatterBuilder()
-                    .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
-                    .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-                    .appendOffsetId()
-                    .toFormatter(Locale.ROOT);
 
     private final Notification notification;
     private final List<Alert> alerts;
@@ -66,10 +53,14 @@ public final class WebhookBody {
 
     /// Encodes the payload with this `version` field.
     public byte[] bytes(String version) {
+        Map<String, Object> payload =
+                TemplateWording.facts(told(), notification.routeLabels(), externalUrl)
+                        .payload(notification.groupKey(), truncated);
+        payload.put("version", version);
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.setCharacterEscapes(new HtmlEscapes());
-            write(json, version);
+            write(json, payload);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -77,54 +68,35 @@ public final class WebhookBody {
         return bytes.toByteArray();
     }
 
-    private void write(JsonGenerator json, String version) throws IOException {
-        boolean fires = alerts.stream().anyMatch(alert -> !alert.isResolved(notification.now()));
-        json.writeStartObject();
-        json.writeStringField("receiver", TemplateData.quotedReceiver(notification.receiver()));
-        json.writeStringField("status", fires ? "firing" : "resolved");
-        json.writeArrayFieldStart("alerts");
-        for (Alert alert : alerts) {
-            write(json, alert);
+    int truncated() {
+        return truncated;
+    }
+
+    private static void write(JsonGenerator json, Object value) throws IOException {
+        switch (value) {
+            case Map<?, ?> fields -> {
+                json.writeStartObject();
+                for (Map.Entry<?, ?> field : fields.entrySet()) {
+                    json.writeFieldName(field.getKey().toString());
+                    write(json, field.getValue());
+                }
+                json.writeEndObject();
+            }
+            case List<?> items -> {
+                json.writeStartArray();
+                for (Object item : items) {
+                    write(json, item);
+                }
+                json.writeEndArray();
+            }
+            case Labels labels -> {
+                json.writeStartObject();
+                for (int i = 0; i < labels.size(); i++) {
+                    json.writeStringField(labels.name(i), labels.value(i));
+                }
+                json.writeEndObject();
+            }
+            default -> json.writeObject(value);
         }
-        json.writeEndArray();
-        json.writeStringField("notification_reason", notification.reason());
-        write(json, "groupLabels", notification.groupLabels());
-        write(json, "commonLabels", CommonLabels.of(alerts.stream().map(Alert::labels).toList()));
-        write(
-                json,
-                "commonAnnotations",
-                CommonLabels.of(alerts.stream().map(Alert::annotations).toList()));
-        write(json, "routeLabels", notification.routeLabels());
-        json.writeStringField("externalURL", externalUrl);
-        json.writeStringField("version", version);
-        json.writeStringField("groupKey", notification.groupKey());
-        json.writeNumberField("truncatedAlerts", truncated);
-        json.writeEndObject();
-    }
-
-    private void write(JsonGenerator json, Alert alert) throws IOException {
-        boolean resolved = alert.isResolved(notification.now());
-        json.writeStartObject();
-        json.writeStringField("status", resolved ? "resolved" : "firing");
-        write(json, "labels", alert.labels());
-        write(json, "annotations", alert.annotations());
-        json.writeStringField("startsAt", rfc3339(alert.zonedStart()));
-        json.writeStringField("endsAt", resolved ? rfc3339(alert.zonedEnd()) : NEVER);
-        json.writeStringField("generatorURL", alert.generatorUrl());
-        json.writeStringField("fingerprint", alert.fingerprint().toString());
-        json.writeEndObject();
-    }
-
-    private static void write(JsonGenerator json, String name, Labels labels) throws IOException {
-        json.writeObjectFieldStart(name);
-        for (int i = 0; i < labels.size(); i++) {
-            json.writeStringField(labels.name(i), labels.value(i));
-        }
-        json.writeEndObject();
-    }
-
-    /// Formats with up to nine fractional digits and no trailing zeros.
-    private static String rfc3339(ZonedDateTime at) {
-        return RFC3339_NANO.format(at);
     }
 }

@@ -68,7 +68,7 @@ record Webhook(
 
     private byte[] bytes(WebhookBody body, Renderer render) throws WordingException {
         return payload.isPresent()
-                ? Json.encode(payload.get().renderPayload(render.about(body.told())))
+                ? Json.encode(payload.get().renderPayload(render.forPayload(body)))
                 : body.bytes("4");
     }
 }

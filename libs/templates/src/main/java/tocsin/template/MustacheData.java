@@ -1,66 +1,62 @@
 package tocsin.template;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
-import tocsin.template.TemplateData.AlertFacts;
-import tocsin.template.TemplateData.Facts;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The data of a Mustache template: the webhook payload's fields, plus the flags, filtered lists,
-/// counts and label pairs that a language without functions needs.
+/// The data of a Mustache template: the webhook payload, plus the flags, filtered lists, counts and
+/// label pairs that a language without functions needs.
 final class MustacheData {
     private MustacheData() {}
 
-    static Map<String, Object> of(Facts facts) {
-        List<Map<String, Object>> alerts =
-                facts.alerts().stream().map(MustacheData::alert).toList();
-        List<Map<String, Object>> firing = with(alerts, "firing");
-        List<Map<String, Object>> resolved = with(alerts, "resolved");
-        var data = new HashMap<String, Object>();
-        data.put("receiver", facts.receiver());
-        data.put("status", facts.status());
-        data.put("isFiring", facts.status().equals("firing"));
-        data.put("isResolved", facts.status().equals("resolved"));
-        data.put("notification_reason", facts.reason());
-        data.put("externalURL", facts.externalUrl());
-        data.put("alerts", alerts);
-        data.put("firing", firing);
-        data.put("resolved", resolved);
-        data.put("numFiring", firing.size());
-        data.put("numResolved", resolved.size());
-        labels(data, "groupLabels", facts.groupLabels());
-        labels(data, "commonLabels", facts.commonLabels());
-        labels(data, "commonAnnotations", facts.commonAnnotations());
-        labels(data, "routeLabels", facts.routeLabels());
+    /// Extends the payload, or one of its alerts.
+    static Map<Object, Object> of(Map<?, ?> fields) {
+        var data = new HashMap<Object, Object>(fields);
+        data.put("isFiring", "firing".equals(fields.get("status")));
+        data.put("isResolved", "resolved".equals(fields.get("status")));
+        fields.forEach((name, value) -> {
+            if (value instanceof Labels labels) {
+                data.put(name, labels.toMap());
+                data.put(name + "Pairs", pairs(labels));
+            }
+        });
+        if (fields.get("alerts") instanceof List<?> plain) {
+            List<Map<Object, Object>> alerts =
+                    plain.stream().map(each -> of((Map<?, ?>) each)).toList();
+            List<?> firing = with(alerts, "firing");
+            List<?> resolved = with(alerts, "resolved");
+            data.put("alerts", alerts);
+            data.put("firing", firing);
+            data.put("resolved", resolved);
+            data.put("numFiring", firing.size());
+            data.put("numResolved", resolved.size());
+        }
         return data;
     }
 
-    private static Map<String, Object> alert(AlertFacts alert) {
-        var data = new HashMap<String, Object>();
-        data.put("status", alert.status());
-        data.put("isFiring", alert.status().equals("firing"));
-        data.put("isResolved", alert.status().equals("resolved"));
-        labels(data, "labels", alert.labels());
-        labels(data, "annotations", alert.annotations());
-        data.put("startsAt", alert.startsAt().toOffsetDateTime().toString());
-        data.put("endsAt", alert.endsAt().map(at -> at.toOffsetDateTime().toString()).orElse(""));
-        data.put("generatorURL", alert.generatorUrl());
-        data.put("fingerprint", alert.fingerprint());
-        return data;
+    /// Looks up a name such as `labels.service.name`, whose last part can have dots itself.
+    static @Nullable Object find(@Nullable Object scope, String name) {
+        if (!(scope instanceof Map<?, ?> map)) {
+            return null;
+        }
+        int dot = name.indexOf('.');
+        return dot < 0 || map.containsKey(name)
+                ? map.get(name)
+                : find(map.get(name.substring(0, dot)), name.substring(dot + 1));
     }
 
-    private static List<Map<String, Object>> with(List<Map<String, Object>> alerts, String status) {
+    private static List<?> with(List<Map<Object, Object>> alerts, String status) {
         return alerts.stream().filter(alert -> status.equals(alert.get("status"))).toList();
     }
 
-    /// A set by name, and as pairs: `labels` and `labelsPairs`.
-    private static void labels(Map<String, Object> into, String name, Labels labels) {
-        var pairs = new ArrayList<Map<String, Object>>();
+    private static List<Map<String, String>> pairs(Labels labels) {
+        var pairs = new ArrayList<Map<String, String>>();
         labels.forEachLabel((key, value) -> pairs.add(Map.of("name", key, "value", value)));
-        into.put(name, labels.toMap());
-        into.put(name + "Pairs", pairs);
+        return pairs;
     }
 }

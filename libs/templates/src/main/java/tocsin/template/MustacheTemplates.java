@@ -5,8 +5,7 @@ import com.github.mustachejava.Iteration;
 import com.github.mustachejava.Mustache;
 import com.github.mustachejava.MustacheException;
 import com.github.mustachejava.reflect.ReflectionObjectHandler;
-
-import org.jspecify.annotations.Nullable;
+import com.github.mustachejava.util.Wrapper;
 
 import tocsin.gotemplate.Limits;
 import tocsin.metering.internal.Pacing;
@@ -16,9 +15,9 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.lang.reflect.AccessibleObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Renders Mustache with the data and limits of Go templates, without partials or access to Java
@@ -71,7 +70,7 @@ public final class MustacheTemplates implements Templates {
         }
         var out = new Bounded(limits);
         try {
-            parsed.execute(out, MustacheData.of(data.facts()));
+            parsed.execute(out, MustacheData.of(data.payload()));
             return out.toString();
         } catch (MustacheException | UncheckedIOException e) {
             throw new TemplateException("mustache: " + reason(e));
@@ -124,9 +123,24 @@ public final class MustacheTemplates implements Templates {
     /// Resolves only map entries, and counts loop iterations.
     private static final class OnlyData extends ReflectionObjectHandler {
         @Override
-        @SuppressWarnings("rawtypes") // the library's signature
-        protected @Nullable AccessibleObject findMember(Class type, String name) {
-            return null;
+        public Wrapper find(String name, List<Object> unused) {
+            return scopes ->
+                    scopes.reversed().stream()
+                            .map(scope -> MustacheData.find(scope, name))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse("");
+        }
+
+        @Override
+        public Writer falsey(
+                Iteration iteration, Writer writer, Object object, List<Object> scopes) {
+            return super.falsey(iteration, writer, condition(object), scopes);
+        }
+
+        /// A section on `endsAt` asks whether the alert has ended.
+        private static Object condition(Object value) {
+            return WebhookPayload.NEVER.equals(value) ? "" : value;
         }
 
         @Override
@@ -140,7 +154,7 @@ public final class MustacheTemplates implements Templates {
                         return iteration.next(out, next, within);
                     },
                     writer,
-                    object,
+                    condition(object),
                     scopes);
         }
     }

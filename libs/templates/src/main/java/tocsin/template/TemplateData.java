@@ -5,6 +5,7 @@ import tocsin.labels.Labels;
 
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -15,10 +16,18 @@ public final class TemplateData {
 
     private final Facts facts;
     private final Value value;
+    private final String groupKey;
+    private final int truncatedAlerts;
     private final Function<String, Optional<List<String>>> onCall;
 
     private TemplateData(
-            Facts facts, Value value, Function<String, Optional<List<String>>> onCall) {
+            Facts facts,
+            Value value,
+            Function<String, Optional<List<String>>> onCall,
+            String groupKey,
+            int truncatedAlerts) {
+        this.groupKey = groupKey;
+        this.truncatedAlerts = truncatedAlerts;
         this.facts = facts;
         this.value = value;
         this.onCall = onCall;
@@ -58,11 +67,22 @@ public final class TemplateData {
         public Facts {
             alerts = List.copyOf(alerts);
         }
+
+        /// A new map with the fields of the webhook payload, in Alertmanager's order. A value is a
+        /// text, a number, [Labels], or a list of such maps.
+        public Map<String, Object> payload(String groupKey, int truncatedAlerts) {
+            return WebhookPayload.of(this, groupKey, truncatedAlerts);
+        }
     }
 
     /// Converts a notification.
     public static TemplateData of(Facts facts) {
-        return new TemplateData(facts, AlertTypes.data(facts), NOBODY);
+        return of(facts, "", 0);
+    }
+
+    /// Converts a notification, with the two fields of its webhook payload that only Mustache sees.
+    public static TemplateData of(Facts facts, String groupKey, int truncatedAlerts) {
+        return new TemplateData(facts, AlertTypes.data(facts), NOBODY, groupKey, truncatedAlerts);
     }
 
     /// Uses a struct instead of a pointer, which affects only error messages.
@@ -71,7 +91,9 @@ public final class TemplateData {
         return new TemplateData(
                 facts,
                 new Value.Struct(pointer.struct(), pointer.struct(), pointer.fields()),
-                NOBODY);
+                NOBODY,
+                "",
+                0);
     }
 
     /// The pairs that all label sets have.
@@ -108,11 +130,15 @@ public final class TemplateData {
     ///
     /// @param people who is on call for a schedule; empty if it is unknown
     public TemplateData withOnCall(Function<String, Optional<List<String>>> people) {
-        return new TemplateData(facts, value, people);
+        return new TemplateData(facts, value, people, groupKey, truncatedAlerts);
     }
 
     Function<String, Optional<List<String>>> onCall() {
         return onCall;
+    }
+
+    Map<String, Object> payload() {
+        return facts.payload(groupKey, truncatedAlerts);
     }
 
     Value value() {

@@ -76,7 +76,17 @@ class MustacheTemplatesTest {
                                         + " {{/labelsPairs}}{{/firing}}"))
                 .isEqualTo("alertname=Down instance=a<b ");
         assertThat(text("{{#resolved}}{{endsAt}}{{/resolved}}{{missing}}{{^missing}}-{{/missing}}"))
-                .isEqualTo("2026-08-16T10:05Z-");
+                .isEqualTo("2026-08-16T10:05:00Z-");
+    }
+
+    @Test
+    void theEndOfAFiringAlertIsThePayloadsButCountsAsFalse() throws TemplateException {
+        assertThat(text("{{#firing}}{{endsAt}}{{/firing}}")).isEqualTo("0001-01-01T00:00:00Z");
+        assertThat(
+                        text(
+                                "{{#alerts}}{{#endsAt}}ended{{/endsAt}}{{^endsAt}}fires"
+                                        + " {{/endsAt}}{{/alerts}}"))
+                .isEqualTo("fires ended");
     }
 
     @Test
