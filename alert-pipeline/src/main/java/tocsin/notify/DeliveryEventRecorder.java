@@ -166,10 +166,11 @@ final class DeliveryEventRecorder {
                 new Detail.Sent(
                         write.result().reply(),
                         runner.recordsOnly(),
-                        runner.kept(),
+                        runner.details().kept(),
                         escalation,
                         String.join(" and ", sent.despite()),
-                        sent.late().size());
+                        sent.late().size(),
+                        runner.details().templateError());
         List<Fingerprint> alerts = fingerprints(sent.alerts());
         alerts.sort(Comparator.comparing(id -> !sent.firing().contains(id)));
         history.add(

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.duration.internal.Instants;
-import tocsin.history.internal.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.metering.internal.Pacing;
@@ -126,9 +125,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return pending;
     }
 
-    /// Which alerts the payload of the delivery that is being recorded had, if it left some out.
-    Optional<KeptAlerts> kept() {
-        return accepted.flatMap(request -> request.details().kept());
+    /// Those of the delivery that is being recorded.
+    SendDetails details() {
+        return accepted.map(Request::details).orElseGet(SendDetails::new);
     }
 
     /// Whether only deferred recipients wait, so that the notification counts as delivered.

@@ -110,6 +110,9 @@ public final class ProviderNotifier implements Notifier {
         var degradation =
                 new Degradation(defaults.network().rules().clock().instant(), cause, detail);
         latest.put(cause, degradation);
+        if (cause == Cause.TEMPLATE_ERROR) {
+            SendDetails.current().setTemplateError(detail);
+        }
         listener.accept(degradation);
     }
 }

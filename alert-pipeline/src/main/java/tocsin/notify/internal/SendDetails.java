@@ -22,6 +22,7 @@ public final class SendDetails {
     private Optional<Ticket> ticket = Optional.empty();
     private Optional<KeptAlerts> kept = Optional.empty();
     private List<String> deferred = List.of();
+    private String templateError = "";
 
     /// A request to all recipients, for whom every alert is new.
     public SendDetails() {
@@ -82,5 +83,14 @@ public final class SendDetails {
 
     public void setDeferred(List<String> addresses) {
         deferred = List.copyOf(addresses);
+    }
+
+    /// Why a template failed, so that its field was replaced or left empty; empty if none did.
+    public String templateError() {
+        return templateError;
+    }
+
+    public void setTemplateError(String error) {
+        templateError = error;
     }
 }

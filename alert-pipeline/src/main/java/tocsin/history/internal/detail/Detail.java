@@ -148,14 +148,27 @@ public sealed interface Detail extends Description {
     /// @param despite what muted the alerts that were included to close an incident, or empty; can
     ///   name other alerts
     /// @param late how many alerts resolved before delivery
+    /// @param templateError empty unless a template failed; can quote any alert of the notification
     record Sent(
             String reply,
             boolean shadow,
             Optional<KeptAlerts> kept,
             String escalation,
             String despite,
-            int late)
+            int late,
+            String templateError)
             implements Detail {
+        /// A delivery whose templates worked.
+        public Sent(
+                String reply,
+                boolean shadow,
+                Optional<KeptAlerts> kept,
+                String escalation,
+                String despite,
+                int late) {
+            this(reply, shadow, kept, escalation, despite, late, "");
+        }
+
         /// A delivery with nothing to add to the reply.
         public Sent(String reply, boolean shadow) {
             this(reply, shadow, Optional.empty(), "", "", 0);
@@ -174,7 +187,7 @@ public sealed interface Detail extends Description {
 
         /// A copy with another record of what `max_alerts` kept.
         public Sent with(Optional<KeptAlerts> other) {
-            return new Sent(reply, shadow, other, escalation, despite, late);
+            return new Sent(reply, shadow, other, escalation, despite, late, templateError);
         }
 
         @Override
@@ -183,7 +196,8 @@ public sealed interface Detail extends Description {
                     + kept.map(KeptAlerts::text).orElse("")
                     + (escalation.isEmpty() ? "" : "; escalated: " + escalation)
                     + (despite.isEmpty() ? "" : "; sent to close the incident, although " + despite)
-                    + (late == 0 ? "" : "; alerts that resolved before delivery: " + late);
+                    + (late == 0 ? "" : "; alerts that resolved before delivery: " + late)
+                    + (templateError.isEmpty() ? "" : "; a template failed: " + templateError);
         }
     }
 

@@ -50,6 +50,7 @@ public final class DetailCodec {
                                         kept.listed(),
                                         into.number(kept.count()).number(kept.all())));
                 into.text(sent.escalation()).text(sent.despite()).number(sent.late());
+                into.text(sent.templateError());
             }
             case Detail.SentByPeer(var member, var firing, var resolved) ->
                     into.number(13).text(member).number(firing).number(resolved);
@@ -97,7 +98,8 @@ public final class DetailCodec {
                             fields.flag() ? Optional.of(kept(fields)) : Optional.empty(),
                             fields.text(),
                             fields.text(),
-                            (int) fields.number());
+                            (int) fields.number(),
+                            fields.hasMore() ? fields.text() : "");
             case 13 ->
                     new Detail.SentByPeer(
                             fields.text(), (int) fields.number(), (int) fields.number());

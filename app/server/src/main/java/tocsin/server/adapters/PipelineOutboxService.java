@@ -171,6 +171,12 @@ public final class PipelineOutboxService implements OutboxService {
             Delivery end = integration.notifier().send(TestMessage.resolved(receiver, now, data));
             delivery = end instanceof Delivery.Delivered ? delivery : end;
         }
+        if (delivery instanceof Delivery.Delivered(var data, String reply)
+                && !details.templateError().isEmpty()) {
+            delivery =
+                    new Delivery.Delivered(
+                            data, reply + ", but a template failed: " + details.templateError());
+        }
         return new Tested(
                 new Place(receiver, integration.name(), integration.index()), delivery, took);
     }

@@ -90,7 +90,8 @@ record ScopedEvent(Event event, List<Fingerprint> alerts, Predicate<Fingerprint>
                                         : kept.among(alerts)),
                 sent.escalation(),
                 sent.despite().isEmpty() ? "" : "muted",
-                sent.late());
+                sent.late(),
+                sent.templateError());
     }
 
     private EventData data(Detail visible) {

@@ -92,7 +92,26 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                                 i))));
             }
         }
-        return List.copyOf(findings.values());
+        return Stream.concat(failedTemplates(events), findings.values().stream()).toList();
+    }
+
+    /// The integrations whose last message lacked the output of a template.
+    private static Stream<Finding> failedTemplates(List<Event> events) {
+        var errors = new LinkedHashMap<String, String>();
+        for (Event event : events) {
+            if (event.description() instanceof Detail.Sent sent) {
+                errors.put(event.receiver(), sent.templateError());
+            }
+        }
+        errors.values().removeIf(String::isEmpty);
+        return errors.entrySet().stream()
+                .limit(MAX_RECEIVERS)
+                .map(each ->
+                        Stage.NOTIFICATION
+                                .decided(
+                                        "A template of %s failed, so the message lacked its text: %s"
+                                                .formatted(each.getKey(), each.getValue()))
+                                .leading(true));
     }
 
     private Finding explain(Send send) {
