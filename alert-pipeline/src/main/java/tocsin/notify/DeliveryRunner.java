@@ -18,6 +18,7 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.Effect;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
 import tocsin.notify.lease.LeaseResult;
 import tocsin.notify.lease.PeerWaitPolicy;
@@ -46,6 +47,10 @@ import java.util.function.Supplier;
 final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private static final long RENDER_STEPS = 20_000;
     private static final long RENDER_STEPS_PER_ALERT = 100;
+
+    /// The target of notifications that only edit a message.
+    private static final Optional<String> EDITS = Optional.of("edits of messages");
+
     private static final Plan NOTHING = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
 
     private final LogKey key;
@@ -62,6 +67,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private Sender.@Nullable SharedPermit permit;
     private @Nullable String renderedTarget;
     private Set<Fingerprint> leased = Set.of();
+
+    /// The target for which the last attempt was made or put off.
+    private Optional<String> lastTarget = Optional.empty();
 
     /// Present while the plan is for the deferred recipients of a delivered mail.
     private Optional<DeferredPlan> deferred = Optional.empty();
@@ -172,12 +180,25 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         owner.stepped(key, before, event, step, plan);
         queue.setFiring(this, !plan.selection().isAllResolved());
         step.effects().forEach(this::execute);
+        if (hasLeftItsTarget(event)) {
+            lastTarget = Optional.empty();
+            destinationRecovered();
+        }
         if (closed) {
             timers.values().forEach(EventLoop.Timer::cancel);
             queue.remove(this);
             owner.teamRates().remove(this);
             owner.closed(key);
         }
+    }
+
+    /// A backoff concerns one target. A template could give another each time that it is rendered,
+    /// so its change counts only once for each flush.
+    private boolean hasLeftItsTarget(DeliveryEvent event) {
+        return state.phase() instanceof DeliveryState.BackingOff
+                && lastTarget.isPresent()
+                && (event instanceof DeliveryEvent.Flushed || lastTarget.equals(EDITS))
+                && !lastTarget.equals(target());
     }
 
     /// Deferred recipients are retried only while the group has nothing newer, and never delay
@@ -325,7 +346,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 .join(
                         new Sender.Part(
                                 notification,
-                                pending.urgency(send.selection(), integration),
+                                retried.isPresent()
+                                        ? SendContext.FIRST
+                                        : pending.context(send.selection()),
                                 retried.map(each -> each.waiting().recipients()).orElse(List.of()),
                                 target(),
                                 () -> integration,
@@ -378,9 +401,16 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 templates::get);
     }
 
-    /// The target of the current plan, if it is templated. It is rendered once for each step.
+    /// The target of the current plan, if it has limits of its own. It is rendered once for each
+    /// step.
     private Optional<String> target() {
-        if (!integration.notifier().hasTemplatedTarget() || !(plan instanceof Plan.Send send)) {
+        if (!(plan instanceof Plan.Send send)) {
+            return Optional.empty();
+        }
+        if (integration.notifier().editsMessages() && pending.onlyUpdates(send.selection())) {
+            return EDITS;
+        }
+        if (!integration.notifier().hasTemplatedTarget()) {
             return Optional.empty();
         }
         if (renderedTarget == null) {
@@ -511,7 +541,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public Duration targetPause(Plan.Send send) {
-        return target().map(destination::targetPause)
+        lastTarget = target();
+        return lastTarget
+                .map(destination::targetPause)
                 .orElseGet(() ->
                         state.phase() instanceof DeliveryState.AcquiringLease
                                 ? destination.callConflict()

@@ -29,6 +29,35 @@ public record Integration(
         return new LogKey(group, receiver, name, index);
     }
 
+    /// Whether it gets the resolution of a notified alert that has been muted since.
+    public boolean resolvesWhenMuted() {
+        return closesIncidents || (sendResolved && notifier.resolvesWhenMuted());
+    }
+
+    /// A copy that gets the same notifications, and passes them to a substitute that has one
+    /// target.
+    public Integration sendingTo(Notifier substitute) {
+        return new Integration(
+                name,
+                index,
+                sendResolved,
+                closesIncidents,
+                settings,
+                new Substitute(substitute, notifier.resolvesWhenMuted()));
+    }
+
+    private record Substitute(Notifier to, boolean resolvesWhenMuted) implements Notifier {
+        @Override
+        public Delivery send(Notification notification) throws InterruptedException {
+            return to.send(notification);
+        }
+
+        @Override
+        public boolean recordsOnly() {
+            return to.recordsOnly();
+        }
+    }
+
     /// Empty unless the provider reports the outcome of a request later.
     Optional<FollowUp> followUp() {
         return notifier.unwrap(FollowUp.class);

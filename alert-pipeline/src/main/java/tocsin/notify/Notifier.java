@@ -20,6 +20,18 @@ public interface Notifier {
         return "";
     }
 
+    /// Whether a later notification of a group can be an edit of its message, with a rate limit
+    /// apart from that of new messages.
+    default boolean editsMessages() {
+        return false;
+    }
+
+    /// Whether it gets the resolution of a notified alert that has been muted since. An integration
+    /// that closes incidents always does.
+    default boolean resolvesWhenMuted() {
+        return false;
+    }
+
     /// Whether it only records notifications, as in shadow mode. Its results then say nothing about
     /// a receiver.
     default boolean recordsOnly() {

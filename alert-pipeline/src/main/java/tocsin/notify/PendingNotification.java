@@ -9,7 +9,9 @@ import tocsin.incident.internal.Continuity;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.plan.Eligibility;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
@@ -170,6 +172,7 @@ final class PendingNotification {
                         open,
                         integration.sendResolved(),
                         integration.closesIncidents(),
+                        integration.resolvesWhenMuted(),
                         repeatBefore,
                         now);
         Plan plan =
@@ -268,11 +271,37 @@ final class PendingNotification {
         return latest;
     }
 
-    /// How much each firing alert needs the recipient. Empty unless the integration rings a phone.
-    Map<Fingerprint, Urgency> urgency(Selection selection, Integration integration) {
-        if (integration.followUp().isEmpty()) {
-            return Map.of();
+    SendContext context(Selection selection) {
+        Optional<LogEntry> last = store.log().last(key);
+        int firingElsewhere = 0;
+        for (Fingerprint id : last.map(LogEntry::awaited).orElse(Set.of())) {
+            Alert alert = selection.firing().contains(id) ? null : latest(id);
+            firingElsewhere += alert != null && !alert.isResolved(selection.at()) ? 1 : 0;
         }
+        return new SendContext(
+                urgency(selection),
+                flushes.stream().anyMatch(each -> isStep(each, selection, last)),
+                firingElsewhere);
+    }
+
+    private boolean isStep(PendingFlush flush, Selection selection, Optional<LogEntry> last) {
+        if (flush.role() instanceof DeliveryTarget.Escalation && !selection.unsent().isEmpty()) {
+            return true;
+        }
+        return last.isPresent()
+                && !selection.firing().isEmpty()
+                && targets.lastStep(key, flush.flush())
+                        .filter(last.get().at()::isBefore)
+                        .isPresent();
+    }
+
+    /// Whether there is an earlier message, and nothing that needs more than its edit.
+    boolean onlyUpdates(Selection selection) {
+        return store.log().last(key).filter(last -> !last.receiverData().isEmpty()).isPresent()
+                && !context(selection).hasNews();
+    }
+
+    private Map<Fingerprint, Urgency> urgency(Selection selection) {
         Predicate<Alert> wanted =
                 flushes.stream()
                         .map(each -> targets.wants(key, each.role(), each.flush()))

@@ -3,19 +3,17 @@ package tocsin.notify;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
 import tocsin.receipt.internal.Ticket;
-import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +49,7 @@ record Sender(
     /// @param current the integration at any later time, which a reload may have changed
     record Part(
             Notification notification,
-            Map<Fingerprint, Urgency> urgency,
+            SendContext context,
             List<String> recipients,
             Optional<String> target,
             Supplier<Integration> current,
@@ -149,11 +147,8 @@ record Sender(
     }
 
     private static SendDetails details(List<Part> parts) {
-        var urgency = new HashMap<Fingerprint, Urgency>();
-        for (Part part : parts) {
-            part.urgency().forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
-        }
-        return new SendDetails(urgency, recipients(parts));
+        return new SendDetails(
+                SendContext.of(parts.stream().map(Part::context).toList()), recipients(parts));
     }
 
     private static List<String> recipients(List<Part> parts) {

@@ -614,7 +614,7 @@ final class Explainer {
         if (last.filter(LastTold::asFiring).isEmpty()) {
             return resolvedFromHistory(group, key);
         }
-        if (!group.muted().isEmpty() && !integration.closesIncidents()) {
+        if (!group.muted().isEmpty() && !integration.resolvesWhenMuted()) {
             return resolution("not sent: " + group.muted().text());
         }
         Optional<Event> held =

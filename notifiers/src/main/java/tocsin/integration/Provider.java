@@ -25,4 +25,9 @@ public interface Provider {
     default String targetTemplate() {
         return "";
     }
+
+    /// Whether a later notification can be an edit, with a rate limit of its own.
+    default boolean editsMessages() {
+        return false;
+    }
 }

@@ -18,6 +18,8 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendContext;
+import tocsin.notify.internal.SendDetails;
 
 import java.io.IOException;
 import java.net.URI;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /// Posts a Slack message. With a bot token, its ID is stored in the replicated notification log, so
@@ -47,11 +50,25 @@ record Slack(
 
     private static final String CHANNEL = "channelId";
 
+    /// The rendered `channel` for which the message was posted. Messages of Alertmanager and of
+    /// 0.5.0 lack it.
+    private static final String CHANNEL_NAME = "channelName";
+
     /// The result of a request, with the kind of its error.
     private record Response(Delivery delivery, SlackError error) {
+        Response keeping(Map<String, String> first) {
+            return delivery instanceof Delivered delivered
+                    ? new Response(new Delivered(first, delivered.reply()), error)
+                    : this;
+        }
+
         /// Whether it was refused for one of these reasons.
         boolean isRefused(SlackError... reasons) {
             return delivery instanceof Refused && List.of(reasons).contains(error);
+        }
+
+        boolean isRateLimited() {
+            return delivery instanceof TryLater later && later.reason() == Reason.RATE_LIMITED;
         }
 
         String cause() {
@@ -59,8 +76,15 @@ record Slack(
         }
     }
 
-    /// Identifies the group's first message.
-    private record MessageId(String channel, String thread) {}
+    @Override
+    public String targetTemplate() {
+        return message.channel();
+    }
+
+    @Override
+    public boolean editsMessages() {
+        return update;
+    }
 
     @Override
     public Delivery send(Notification notification, Renderer render)
@@ -87,16 +111,15 @@ record Slack(
             List<Map<String, Object>> blocks)
             throws IOException, InterruptedException {
         JsonObject body = message.body(notification, render, blocks, false);
-        String thread = notification.receiverData().getOrDefault(THREAD, "");
-        String where = notification.receiverData().getOrDefault(CHANNEL, "");
-        if (thread.isEmpty() || where.isEmpty() || !(update || replies)) {
+        Map<String, String> first = notification.receiverData();
+        if (!continues(first, channel)) {
             return postNew(body, channel);
         }
         Response response =
                 followUp(
                         body,
                         channel,
-                        new MessageId(where, thread),
+                        first,
                         () -> message.body(notification, render, blocks, true));
         // The channel may have changed since the first message. Rejected blocks are dropped first,
         // which keeps the thread.
@@ -107,31 +130,50 @@ record Slack(
         return needsNewMessage ? postNew(body, channel) : response;
     }
 
+    /// Whether to follow up on the group's first message. A new alert or a step goes to the channel
+    /// that is configured for it, and anything else to where that message is.
+    private boolean continues(Map<String, String> first, String channel) {
+        if (first.getOrDefault(THREAD, "").isEmpty()
+                || first.getOrDefault(CHANNEL, "").isEmpty()
+                || !(update || replies)) {
+            return false;
+        }
+        return !SendDetails.current().context().hasNews()
+                || channel.equals(first.getOrDefault(CHANNEL_NAME, message.channel().strip()));
+    }
+
+    /// An edit notifies nobody, so a step is also a reply that shows in the channel. So is a new
+    /// alert whose edit would have to wait.
     private Response followUp(
-            JsonObject body, String channel, MessageId first, Supplier<JsonObject> updated)
+            JsonObject body,
+            String channel,
+            Map<String, String> first,
+            Supplier<JsonObject> updated)
             throws IOException, InterruptedException {
-        var target = Urls.of(url);
+        SendContext context = SendDetails.current().context();
+        URI target = Urls.of(url);
+        String where = first.getOrDefault(CHANNEL, "");
+        String thread = first.getOrDefault(THREAD, "");
+        boolean broadcasts = context.isStep();
         if (update) {
-            Response response =
+            Response edit =
                     classify(
                             channel,
-                            post(
-                                    updating(target),
-                                    updated.get(),
-                                    first.channel(),
-                                    Map.of("ts", first.thread())));
-            if (!replies || !(response.delivery() instanceof Delivered)) {
-                return response;
+                            post(updating(target), updated.get(), where, Map.of("ts", thread)));
+            if (edit.isRateLimited() && context.hasNews()) {
+                broadcasts = true;
+            } else if (!(replies || broadcasts) || !(edit.delivery() instanceof Delivered)) {
+                return edit.keeping(first);
             }
         }
-        Response response =
-                classify(
+        return classify(
                         channel,
-                        post(target, body, first.channel(), Map.of("thread_ts", first.thread())));
-        return response.delivery() instanceof Delivered delivered
-                ? new Response(
-                        new Delivered(receiverData(first), delivered.reply()), response.error())
-                : response;
+                        post(
+                                target,
+                                body,
+                                where,
+                                Map.of("thread_ts", thread, "reply_broadcast", broadcasts)))
+                .keeping(first);
     }
 
     private Response postNew(JsonObject body, String channel)
@@ -139,19 +181,15 @@ record Slack(
         return classify(channel, post(Urls.of(url), body, channel, Map.of()));
     }
 
-    private static Map<String, String> receiverData(MessageId first) {
-        return Map.of(THREAD, first.thread(), CHANNEL, first.channel());
-    }
-
     /// Derives the `chat.update` URL from the `chat.postMessage` URL.
     private static URI updating(URI post) {
         return URI.create(post.toString().replaceFirst("/chat\\.postMessage$", "/chat.update"));
     }
 
-    private Answer post(URI to, JsonObject body, String channel, Map<String, String> place)
+    private Answer post(URI to, JsonObject body, String channel, Map<String, ?> place)
             throws IOException, InterruptedException {
         var whole = new JsonObject().some("channel", channel);
-        place.forEach(whole::some);
+        new TreeMap<>(place).forEach(whole::some);
         body.map().forEach(whole::with);
         return sender.send(Request.json(to, whole.bytes(), timeout));
     }
@@ -203,6 +241,7 @@ record Slack(
             if (!ts.isEmpty() && !id.isEmpty()) {
                 data.put(THREAD, ts);
                 data.put(CHANNEL, id);
+                data.put(CHANNEL_NAME, channel);
             }
             return new Delivered(data, "ok");
         }

@@ -13,6 +13,7 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
 import tocsin.template.TemplateException;
 
@@ -160,7 +161,7 @@ final class StrictSmtpTest {
         var first = new SendDetails();
         assertThat(first.during(() -> notifier.send(ALERT))).isInstanceOf(Delivered.class);
         assertThat(first.deferred()).containsExactly("grey@x.test");
-        var retry = new SendDetails(Map.of(), first.deferred());
+        var retry = new SendDetails(SendContext.FIRST, first.deferred());
         assertThat(Json.object(output.readLine())).containsEntry("recipients", List.of("a@x.test"));
         assertThat(retry.during(() -> deliver(notifier, ALERT)))
                 .containsEntry("recipients", List.of("grey@x.test"));

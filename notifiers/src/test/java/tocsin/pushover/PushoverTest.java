@@ -12,6 +12,7 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
@@ -166,7 +167,9 @@ final class PushoverTest {
                                     .formatted(
                                             sink.url(),
                                             configured == null ? "" : "priority: " + configured));
-            new SendDetails(Map.of(alert.fingerprint(), urgency), List.of())
+            new SendDetails(
+                            new SendContext(Map.of(alert.fingerprint(), urgency), false, 0),
+                            List.of())
                     .during(() ->
                             notifier.send(Fixtures.notification(alert, Fixtures.resolved("b"))));
             assertThat(sink.request().target()).contains("&priority=" + priority + "&");

@@ -21,7 +21,7 @@ import java.util.Map;
 
 final class SlackTest {
     private static final Map<String, String> THREAD_DATA =
-            Map.of("threadTs", "1.2", "channelId", "C042");
+            Map.of("threadTs", "1.2", "channelId", "C042", "channelName", "#ops");
 
     private static Notifier notifier(String url) {
         return Fixtures.read(

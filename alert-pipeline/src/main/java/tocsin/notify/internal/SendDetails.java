@@ -2,12 +2,10 @@ package tocsin.notify.internal;
 
 import tocsin.alert.Alert;
 import tocsin.history.internal.detail.KeptAlerts;
-import tocsin.labels.Fingerprint;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The fields of one request and its result for which `Notification` and `Delivery` have no room.
@@ -17,7 +15,7 @@ import java.util.Optional;
 public final class SendDetails {
     private static final ScopedValue<SendDetails> CURRENT = ScopedValue.newInstance();
 
-    private final Map<Fingerprint, Urgency> urgency;
+    private final SendContext context;
     private final List<String> recipients;
     private Optional<Ticket> ticket = Optional.empty();
     private Optional<KeptAlerts> kept = Optional.empty();
@@ -26,14 +24,14 @@ public final class SendDetails {
 
     /// A request to all recipients, for whom every alert is new.
     public SendDetails() {
-        this(Map.of(), List.of());
+        this(SendContext.FIRST, List.of());
     }
 
     /// A request that the pipeline has planned.
     ///
     /// @param recipients the only ones to send it to; empty for all
-    public SendDetails(Map<Fingerprint, Urgency> urgency, List<String> recipients) {
-        this.urgency = urgency;
+    public SendDetails(SendContext context, List<String> recipients) {
+        this.context = context;
         this.recipients = recipients;
     }
 
@@ -48,9 +46,13 @@ public final class SendDetails {
         return ScopedValue.where(CURRENT, this).call(send);
     }
 
+    public SendContext context() {
+        return context;
+    }
+
     /// How much a firing alert needs the recipient.
     public Urgency urgency(Alert alert) {
-        return urgency.getOrDefault(alert.fingerprint(), Urgency.NEW);
+        return context.urgency().getOrDefault(alert.fingerprint(), Urgency.NEW);
     }
 
     /// Whether the request is meant for one of the integration's recipients.

@@ -133,7 +133,7 @@ final class AlertSelector {
                             (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
             case Eligibility.Routed _, Eligibility.Unrouted _ -> addUnmutedResolved(alert, false);
             case Eligibility.Muted(String by) when input.open().contains(alert.fingerprint()) -> {
-                if (input.closesIncidents()) {
+                if (input.resolvesWhenMuted()) {
                     despite.add(by);
                     mutedIncluded++;
                     include(alert);

@@ -29,5 +29,6 @@ public record PlanInput(
         Set<Fingerprint> open,
         boolean sendResolved,
         boolean closesIncidents,
+        boolean resolvesWhenMuted,
         Instant repeatBefore,
         Instant now) {}

@@ -16,6 +16,7 @@ import tocsin.integration.Fixtures;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
@@ -214,11 +215,14 @@ final class TwilioTest {
                         .toArray(Alert[]::new);
         var details =
                 new SendDetails(
-                        Map.of(
-                                alerts[0].fingerprint(),
-                                Urgency.ACKNOWLEDGED,
-                                alerts[1].fingerprint(),
-                                Urgency.UNANSWERED),
+                        new SendContext(
+                                Map.of(
+                                        alerts[0].fingerprint(),
+                                        Urgency.ACKNOWLEDGED,
+                                        alerts[1].fingerprint(),
+                                        Urgency.UNANSWERED),
+                                false,
+                                0),
                         List.of());
         try (var sink = new Sink(QUEUED)) {
             details.during(() -> notifier(sink, "mode: sms").send(Fixtures.notification(alerts)));

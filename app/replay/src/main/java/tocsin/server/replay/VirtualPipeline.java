@@ -109,16 +109,10 @@ public final class VirtualPipeline {
 
     private static Integration captured(
             Integration integration, BiConsumer<String, Notification> pages) {
-        return new Integration(
-                integration.name(),
-                integration.index(),
-                integration.sendResolved(),
-                integration.closesIncidents(),
-                integration.settings(),
-                about -> {
-                    pages.accept(integration.name(), about);
-                    return new Delivery.Delivered(Map.of(), "");
-                });
+        return integration.sendingTo(about -> {
+            pages.accept(integration.name(), about);
+            return new Delivery.Delivered(Map.of(), "");
+        });
     }
 
     /// Its schedules, steps and notices.

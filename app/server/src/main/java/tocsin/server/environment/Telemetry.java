@@ -183,6 +183,16 @@ public final class Telemetry implements AutoCloseable {
         }
 
         @Override
+        public boolean editsMessages() {
+            return plain.editsMessages();
+        }
+
+        @Override
+        public boolean resolvesWhenMuted() {
+            return plain.resolvesWhenMuted();
+        }
+
+        @Override
         public String target(Notification notification) {
             return plain.target(notification);
         }

@@ -97,17 +97,12 @@ public final class ShadowMode implements AutoCloseable {
                 receiver.integrations().stream()
                         .min(
                                 Comparator.comparing((Integration each) -> !each.sendResolved())
-                                        .thenComparing(Integration::closesIncidents));
+                                        .thenComparing(Integration::resolvesWhenMuted));
         var integrations = new ArrayList<Integration>();
         for (Integration real : receiver.integrations()) {
             boolean isReported = reported.equals(Optional.of(real));
             integrations.add(
-                    new Integration(
-                            real.name(),
-                            real.index(),
-                            real.sendResolved(),
-                            real.closesIncidents(),
-                            real.settings(),
+                    real.sendingTo(
                             new Notifier() {
                                 @Override
                                 public Delivery send(Notification notification)
