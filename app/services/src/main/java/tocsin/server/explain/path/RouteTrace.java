@@ -7,6 +7,7 @@ import tocsin.history.Event;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.routing.Route;
 
 import java.util.ArrayList;
@@ -50,7 +51,8 @@ final class RouteTrace {
             var all = new ArrayList<>(unmet);
             failing.forEach(each -> all.add(Unmet.of(each, alert)));
             stop.flatMap(earlier -> takenBy(earlier, child, failing)).ifPresent(all::add);
-            if (all.size() <= NearMiss.MAX_UNMET) {
+            // No user has written the route to the last resort, or means an alert to take it.
+            if (all.size() <= NearMiss.MAX_UNMET && !failing.contains(AlarmLabels.LAST_RESORT)) {
                 visit(below, all);
             }
             if (failing.isEmpty()) {

@@ -117,6 +117,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
     private Finding explain(Send send) {
         List<String> changes =
                 Stream.of(
+                                newIncident(send),
                                 unmuted(send),
                                 unacknowledged(send),
                                 handoff(send),
@@ -251,6 +252,11 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
         (started ? tracer.whole(previous) : now).firing().forEach(ids::remove);
         return ids.stream().findFirst().map(tracer::name).orElse("another alert")
                 + (ids.size() > 1 ? " and " + (ids.size() - 1) + " more" : "");
+    }
+
+    private static Optional<String> newIncident(Send send) {
+        return send.last(each -> each.description() instanceof Detail.Refired)
+                .map(event -> "the alert was " + event.description().text());
     }
 
     private Optional<String> unmuted(Send send) {
