@@ -213,6 +213,8 @@ final class AlertSelector {
             if (mutedIncluded < alerts.size()) {
                 keepOpen.retainAll(input.open());
             }
+        } else if (input.resolvesWhenMuted()) {
+            mutedFiring.stream().filter(input.open()::contains).forEach(keepOpen::add);
         }
         outside.retainAll(notified);
         return new Selection.Omitted(outside, keepOpen, mutedResolved);

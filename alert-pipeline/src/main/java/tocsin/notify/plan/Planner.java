@@ -32,7 +32,7 @@ public final class Planner {
             return new Plan.Skip(selection, new SkipReason.Dropped(dropped.get()));
         }
         Set<Fingerprint> keepOpen = selection.omitted().keepOpen();
-        if (selection.firing().isEmpty() && !keepOpen.isEmpty()) {
+        if (input.closesIncidents() && selection.firing().isEmpty() && !keepOpen.isEmpty()) {
             return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
         }
         var log =

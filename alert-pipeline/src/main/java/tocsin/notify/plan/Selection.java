@@ -42,7 +42,7 @@ public record Selection(
     /// Alerts that a notification leaves out, but that matter to the notification log.
     ///
     /// @param stillNotified firing alerts outside the pending flushes that remain notified
-    /// @param keepOpen firing alerts that keep an incident open
+    /// @param keepOpen firing alerts that still need their resolution, and keep an incident open
     /// @param mutedResolved notified alerts whose resolution is muted
     public record Omitted(
             Set<Fingerprint> stillNotified,
