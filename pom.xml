@@ -98,6 +98,7 @@
     <!-- Only tests use it. Version 8 needs Jackson 3. -->
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
     <greenmail.version>2.1.19</greenmail.version>
+    <slack.version>1.51.0</slack.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -233,6 +234,7 @@
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId><version>${kubernetes-model.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-policy</artifactId><version>${kubernetes-model.version}</version></dependency>
+      <dependency><groupId>com.slack.api</groupId><artifactId>slack-api-client</artifactId><version>${slack.version}</version></dependency>
       <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>${greenmail.version}</version></dependency>
       <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
     </dependencies>

@@ -1,16 +1,25 @@
-# A Block Kit message with buttons, updated in place. See docs/guides/slack.md.
+# The built-in layout, and blocks of your own with buttons. See docs/guides/slack.md.
 global:
+  layout: tocsin
   slack_app_token_file: /etc/tocsin/slack-token
   slack_signing_secret_file: /etc/tocsin/slack-signing-secret
 
 route:
   receiver: slack
   group_by: [alertname]
+  routes:
+    - {matchers: [team=shop], receiver: own-blocks}
 
 receivers:
   - name: slack
     slack_configs:
       - channel: '#alerts'
+        send_resolved: true
+        thread_replies: true
+
+  - name: own-blocks
+    slack_configs:
+      - channel: '#shop'
         send_resolved: true
         update_message: true
         color: '{{ if eq .Status "firing" }}danger{{ else }}good{{ end }}'

@@ -245,11 +245,7 @@ public final class AlertmanagerFile {
                                 document.sources(),
                                 Optional.of(
                                         new FragmentReader(
-                                                matchers,
-                                                network,
-                                                base,
-                                                document.expanded(),
-                                                wording))));
+                                                matchers, network, base, fields.node(), wording))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

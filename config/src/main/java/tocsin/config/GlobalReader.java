@@ -8,6 +8,7 @@ import tocsin.http.Tls;
 import tocsin.http.TlsReader;
 import tocsin.integration.Defaults;
 import tocsin.integration.TemplateWording;
+import tocsin.layout.internal.Layout;
 import tocsin.yaml.Fields;
 
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class GlobalReader {
                     "mattermost_webhook_url");
 
     private static final List<String> FLAGS =
-            List.of("smtp_require_tls", "smtp_force_implicit_tls");
+            List.of("smtp_require_tls", "smtp_force_implicit_tls", ResolvedWhenMuted.KEY);
 
     private static final List<String> TEXTS =
             List.of(
@@ -92,6 +93,7 @@ final class GlobalReader {
         for (String name : TEXTS) {
             fields.text(name).ifPresent(text -> texts.put(name, text));
         }
+        fields.parsed(Layout.KEY, Layout::checkName).ifPresent(name -> texts.put(Layout.KEY, name));
         for (String name : FLAGS) {
             fields.bool(name).ifPresent(flag -> texts.put(name, flag.toString()));
         }

@@ -16,18 +16,20 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// The `mustache` section of `tocsin.yml`. It overrides receiver fields before `alertmanager.yml`
-/// is read, so it works for every templated field.
+/// is read, so it works for every templated field. It also applies the section `messages`.
 public final class MustacheFields {
     /// No fields.
-    public static final MustacheFields NONE = new MustacheFields(List.of());
+    public static final MustacheFields NONE = new MustacheFields(List.of(), MessageDefaults.NONE);
 
     private final List<Change> changes;
+    private final MessageDefaults messages;
 
     /// Fields of one integration.
     private record Change(
             Fields at, String receiver, String integration, long index, Mapping fields) {}
 
-    private MustacheFields(List<Change> changes) {
+    private MustacheFields(List<Change> changes, MessageDefaults messages) {
+        this.messages = messages;
         this.changes = changes;
     }
 
@@ -55,7 +57,7 @@ public final class MustacheFields {
                 fields.problem("fields", "expected a mapping, found " + templates.kind());
             }
         }
-        return new MustacheFields(changes);
+        return new MustacheFields(changes, MessageDefaults.read(top));
     }
 
     private static YamlNode marked(YamlNode node, Problems problems) {
@@ -94,7 +96,7 @@ public final class MustacheFields {
 
     /// Applies the overrides to the document.
     YamlNode over(YamlNode alertmanager) {
-        YamlNode changed = alertmanager;
+        YamlNode changed = messages.over(alertmanager);
         for (Change change : changes) {
             var place = new Place(change);
             changed = Place.with(changed, "receivers", place::receivers);

@@ -27,6 +27,8 @@ final class ReceiverReader {
     /// A hash of the settings that all integrations share.
     private final int global;
 
+    private final ResolvedWhenMuted muted;
+
     ReceiverReader(Defaults defaults, Fields top) {
         this((kind, fields) -> kind.read(fields, defaults), top);
     }
@@ -34,6 +36,7 @@ final class ReceiverReader {
     /// @param notifiers reads an integration with what it inherits
     ReceiverReader(BiFunction<IntegrationKind, Fields, Notifier> notifiers, Fields top) {
         this.notifiers = notifiers;
+        this.muted = ResolvedWhenMuted.of(top);
         this.global = top.node("global").map(ReceiverReader::hash).orElse(0);
     }
 
@@ -93,8 +96,9 @@ final class ReceiverReader {
             checkChatId(fields);
         }
         boolean sendResolved = fields.bool("send_resolved").orElse(kind.sendsResolved());
+        Optional<Boolean> whenMuted = ResolvedWhenMuted.read(kind, fields, sendResolved);
         try {
-            Notifier notifier = notifiers.apply(kind, fields);
+            Notifier notifier = muted.apply(whenMuted, notifiers.apply(kind, fields));
             all.add(
                     new Integration(
                             kind.name(),

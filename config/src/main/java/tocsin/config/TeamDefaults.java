@@ -99,6 +99,7 @@ record TeamDefaults(Defaults all, Defaults harmless) {
     private static boolean isValid(IntegrationKind kind, Fields integration, Defaults defaults) {
         Fields trial = Fields.of(integration.node(), new Problems());
         var _ = trial.bool("send_resolved");
+        var _ = trial.bool(ResolvedWhenMuted.KEY);
         try {
             var _ = kind.read(trial, defaults);
         } catch (IllegalArgumentException _) {

@@ -8,9 +8,13 @@ import tocsin.http.Network;
 import tocsin.http.SayableException;
 import tocsin.http.UnsendableException;
 import tocsin.integration.Degradation.Cause;
-import tocsin.integration.Provider;
+import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Layout;
+import tocsin.layout.internal.Message;
+import tocsin.layout.internal.MessageProvider;
+import tocsin.layout.internal.Preview;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -25,12 +29,13 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Sends one mail for each notification. A recipient that is rejected or deferred does not stop the
 /// others. Its [SendDetails] name the deferred ones, whom the pipeline retries alone.
-final class Email implements Provider {
+final class Email implements MessageProvider {
     private final EmailSettings settings;
     private final Network network;
 
@@ -63,7 +68,7 @@ final class Email implements Provider {
         if (pending.isEmpty()) {
             return new Refused(Reason.OTHER, "the deferred addresses are no longer recipients");
         }
-        MailBody body = withLinks(MailBody.render(settings, render), notification);
+        Content content = content(notification, render);
         SmtpConnection connection = connection(from, pending);
         try {
             connection.open(settings.login(), network.destinations());
@@ -73,11 +78,18 @@ final class Email implements Provider {
                         "the 'from' address needs SMTPUTF8, which the server does not support");
             }
             Map<String, String> headers =
-                    new MailHeaders(settings, render, from, connection.usesUtf8())
+                    new MailHeaders(
+                                    settings,
+                                    render,
+                                    content.subject(),
+                                    from,
+                                    connection.usesUtf8())
                             .build(notification);
             List<Reply> replies =
                     connection.deliver(
-                            headers, body, () -> withLinks(MailBody.summary(render), notification));
+                            headers,
+                            content.body(),
+                            () -> withLinks(MailBody.summary(render), notification));
             return result(replies, connection.getLastServerResponse().strip(), render);
         } catch (SmtpLogin.UnusableException e) {
             return new Refused(Reason.AUTH_ERROR, String.valueOf(e.getMessage()));
@@ -89,6 +101,49 @@ final class Email implements Provider {
             connection.disconnect();
         }
         return send(notification, render, false);
+    }
+
+    @Override
+    public Optional<Layout> layout() {
+        return settings.layout().map(MailLayout::layout);
+    }
+
+    @Override
+    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
+        Content content = content(notification, render);
+        String text = content.body().text();
+        return new Preview(
+                content.subject(),
+                text.isEmpty()
+                        ? List.of()
+                        : List.of(new Preview.Paragraph(Preview.Style.NORMAL, text)),
+                content.body().standaloneHtml());
+    }
+
+    private record Content(String subject, MailBody body) {}
+
+    private Content content(Notification notification, Renderer render)
+            throws InterruptedException {
+        MailBody own = MailBody.render(settings, render);
+        MailLayout layout = settings.layout().orElse(null);
+        if (layout == null) {
+            return new Content(subject(render), withLinks(own, notification));
+        }
+        Message message = layout.layout().compose(notification);
+        return new Content(
+                layout.ownSubject() ? subject(render) : message.headline(),
+                layout.body(
+                        message,
+                        own.isEmpty() ? own : withLinks(own, notification),
+                        Integer.toHexString(notification.idempotencyKey().hashCode())));
+    }
+
+    private String subject(Renderer render) {
+        String template = settings.headers().getOrDefault("Subject", "");
+        return template.isEmpty()
+                ? ""
+                : render.required(
+                        new MessageField("Subject", template, EmailSettings.DEFAULT_SUBJECT));
     }
 
     private MailBody withLinks(MailBody body, Notification notification) {

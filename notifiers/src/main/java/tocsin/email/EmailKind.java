@@ -11,6 +11,7 @@ import tocsin.integration.Cut;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
+import tocsin.layout.internal.Layout;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 
@@ -48,6 +49,14 @@ public final class EmailKind implements IntegrationKind {
         }
         SortedMap<String, String> headers = headers(fields);
         Threading threading = threading(fields, headers);
+        Optional<MailLayout> layout =
+                Layout.read(settings)
+                        .map(found ->
+                                new MailLayout(
+                                        found,
+                                        headers.containsKey("Subject"),
+                                        fields.node("html").isPresent(),
+                                        !settings.text("text").isEmpty()));
         headers.putIfAbsent("Subject", EmailSettings.DEFAULT_SUBJECT);
         headers.putIfAbsent("To", to);
         headers.putIfAbsent("From", from);
@@ -58,12 +67,15 @@ public final class EmailKind implements IntegrationKind {
                         server(settings),
                         login(settings),
                         headers,
-                        settings.field("html", "email.default.html"),
+                        layout.filter(found -> !found.ownHtml()).isPresent()
+                                ? settings.fieldOr("html", "")
+                                : settings.field("html", "email.default.html"),
                         settings.text("text"),
                         threading,
                         settings.flag("action_links")
                                 ? Optional.of(new ActionLinks(defaults.externalUrl()))
-                                : Optional.empty());
+                                : Optional.empty(),
+                        layout);
         settings.done("email");
         return settings.build(new Email(email, defaults.network()));
     }

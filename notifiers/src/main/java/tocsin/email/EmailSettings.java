@@ -22,7 +22,8 @@ record EmailSettings(
         MessageField html,
         String text,
         Threading threading,
-        Optional<ActionLinks> links) {
+        Optional<ActionLinks> links,
+        Optional<MailLayout> layout) {
     static final String DEFAULT_SUBJECT = MessageField.invoking("email.default.subject");
 
     /// Copies the headers.

@@ -10,10 +10,34 @@ import tocsin.integration.Degradation.Cause;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 
+import java.util.Base64;
 import java.util.Map;
 
 /// The rendered parts of a mail. An empty part is omitted.
-record MailBody(String text, String html) {
+///
+/// @param pictures the PNG files that the HTML shows, by content ID
+record MailBody(String text, String html, Map<String, byte[]> pictures) {
+    MailBody(String text, String html) {
+        this(text, html, Map.of());
+    }
+
+    boolean isEmpty() {
+        return text.isEmpty() && html.isEmpty();
+    }
+
+    /// The HTML with its pictures inside, for a browser.
+    String standaloneHtml() {
+        String whole = html;
+        for (Map.Entry<String, byte[]> picture : pictures.entrySet()) {
+            whole =
+                    whole.replace(
+                            "cid:" + picture.getKey(),
+                            "data:image/png;base64,"
+                                    + Base64.getEncoder().encodeToString(picture.getValue()));
+        }
+        return whole;
+    }
+
     /// The body is empty only if both templates are configured as empty.
     static MailBody render(EmailSettings settings, Renderer render) {
         var body =
@@ -50,7 +74,7 @@ record MailBody(String text, String html) {
             parts.addBodyPart(part(text, "plain"));
         }
         if (!html.isEmpty()) {
-            parts.addBodyPart(part(html, "html"));
+            parts.addBodyPart(withPictures(part(html, "html")));
         }
         message.setContent(parts);
         message.saveChanges();
@@ -58,6 +82,24 @@ record MailBody(String text, String html) {
             message.setHeader(header.getKey(), header.getValue());
         }
         return message;
+    }
+
+    private MimeBodyPart withPictures(MimeBodyPart page) throws MessagingException {
+        if (pictures.isEmpty()) {
+            return page;
+        }
+        var related = new MimeMultipart("related; type=\"text/html\"", page);
+        for (Map.Entry<String, byte[]> each : pictures.entrySet()) {
+            var picture = new MimeBodyPart();
+            picture.setContent(each.getValue(), "image/png");
+            picture.setHeader("Content-Transfer-Encoding", "base64");
+            picture.setContentID("<" + each.getKey() + ">");
+            picture.setDisposition(MimeBodyPart.INLINE);
+            related.addBodyPart(picture);
+        }
+        var whole = new MimeBodyPart();
+        whole.setContent(related);
+        return whole;
     }
 
     private static MimeBodyPart part(String content, String subtype) throws MessagingException {

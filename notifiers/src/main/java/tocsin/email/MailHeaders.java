@@ -5,7 +5,6 @@ import tocsin.email.EmailSettings.Threading;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
-import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.Urls;
 import tocsin.notify.Notification;
@@ -23,7 +22,8 @@ import java.util.stream.Stream;
 ///
 /// @param from the envelope sender
 /// @param utf8 whether addresses may contain non-ASCII characters
-record MailHeaders(EmailSettings settings, Renderer render, Mailbox from, boolean utf8) {
+record MailHeaders(
+        EmailSettings settings, Renderer render, String subject, Mailbox from, boolean utf8) {
     private static final int THREAD_DIGITS = 16;
     private static final int ID_DIGITS = 32;
 
@@ -57,16 +57,7 @@ record MailHeaders(EmailSettings settings, Renderer render, Mailbox from, boolea
         return switch (name) {
             // Bcc would reveal its recipients, and the others would contradict the MIME structure.
             case "Bcc", "Content-Type", "Content-Transfer-Encoding", "Mime-Version" -> "";
-            case "Subject" ->
-                    unstructured(
-                            name,
-                            template.isEmpty()
-                                    ? ""
-                                    : render.required(
-                                            new MessageField(
-                                                    name,
-                                                    template,
-                                                    EmailSettings.DEFAULT_SUBJECT)));
+            case "Subject" -> unstructured(name, subject);
             case "From", "Sender", "To", "Cc", "Reply-To", "Disposition-Notification-To" ->
                     HeaderText.fold(name, addresses(name, render.text(template).strip()));
             case "Message-Id" -> ids(render.text(template)).findFirst().orElse("");

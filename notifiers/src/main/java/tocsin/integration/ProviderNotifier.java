@@ -67,6 +67,14 @@ public final class ProviderNotifier implements Notifier {
         return provider.editsMessages();
     }
 
+    /// A renderer for a message that is not sent, so that its degradations are not recorded.
+    ///
+    /// @param problems gets them, without secrets
+    public Renderer previewRenderer(Notification notification, Consumer<String> problems) {
+        return new Renderer(
+                notification, defaults, (_, detail) -> problems.accept(redaction.of(detail)));
+    }
+
     /// Sets the listener, which is called on the sending thread once for each cause and attempt.
     public void onDegradation(Consumer<Degradation> listener) {
         this.listener = listener;

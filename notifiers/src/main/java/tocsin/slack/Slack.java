@@ -8,10 +8,12 @@ import tocsin.http.Secret;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Layout;
+import tocsin.layout.internal.MessageProvider;
+import tocsin.layout.internal.Preview;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -20,6 +22,7 @@ import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
+import tocsin.slack.SlackMessage.Content;
 
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -44,7 +48,7 @@ record Slack(
         boolean update,
         boolean replies,
         Duration timeout)
-        implements Provider {
+        implements MessageProvider {
     /// Alertmanager's keys for a message in the notification log.
     private static final String THREAD = "threadTs";
 
@@ -87,14 +91,32 @@ record Slack(
     }
 
     @Override
+    public Optional<Layout> layout() {
+        return message.builtIn().map(SlackLayout::layout);
+    }
+
+    @Override
+    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
+        return SlackPreview.of(
+                Json.object(
+                        message.body(
+                                        notification,
+                                        render,
+                                        message.content(notification, render),
+                                        false)
+                                .map()));
+    }
+
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String channel = render.exact(message.channel()).strip();
-        List<Map<String, Object>> blocks = message.layout().render(notification, render);
-        Response response = deliver(notification, render, channel, blocks);
-        if (!blocks.isEmpty() && response.isRefused(SlackError.CONTENT, SlackError.UNKNOWN)) {
+        Content content = message.content(notification, render);
+        Response response = deliver(notification, render, channel, content);
+        if (!content.blocks().isEmpty()
+                && response.isRefused(SlackError.CONTENT, SlackError.UNKNOWN)) {
             render.report(Cause.INVALID_CONTENT, "blocks: " + response.cause());
-            response = deliver(notification, render, channel, List.of());
+            response = deliver(notification, render, channel, content.withoutBlocks());
         }
         if (response.isRefused(SlackError.CONTENT)) {
             render.report(Cause.INVALID_CONTENT, "only the summary was sent: " + response.cause());
@@ -105,12 +127,9 @@ record Slack(
     }
 
     private Response deliver(
-            Notification notification,
-            Renderer render,
-            String channel,
-            List<Map<String, Object>> blocks)
+            Notification notification, Renderer render, String channel, Content content)
             throws IOException, InterruptedException {
-        JsonObject body = message.body(notification, render, blocks, false);
+        JsonObject body = message.body(notification, render, content, false);
         Map<String, String> first = notification.receiverData();
         if (!continues(first, channel)) {
             return postNew(body, channel);
@@ -120,13 +139,13 @@ record Slack(
                         body,
                         channel,
                         first,
-                        () -> message.body(notification, render, blocks, true));
+                        () -> message.body(notification, render, content, true));
         // The channel may have changed since the first message. Rejected blocks are dropped first,
         // which keeps the thread.
         boolean needsNewMessage =
                 response.isRefused(
                                 SlackError.EARLIER_MESSAGE, SlackError.CHANNEL, SlackError.UNKNOWN)
-                        || (blocks.isEmpty() && response.isRefused(SlackError.CONTENT));
+                        || (content.blocks().isEmpty() && response.isRefused(SlackError.CONTENT));
         return needsNewMessage ? postNew(body, channel) : response;
     }
 

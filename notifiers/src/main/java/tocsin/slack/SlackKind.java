@@ -7,12 +7,14 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
+import tocsin.layout.internal.Layout;
 import tocsin.notify.Notifier;
 import tocsin.slack.SlackMessage.Action;
 import tocsin.slack.SlackMessage.Attachment;
 import tocsin.slack.SlackMessage.Confirm;
 import tocsin.slack.SlackMessage.Field;
 import tocsin.yaml.Fields;
+import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
 import java.io.IOException;
@@ -20,9 +22,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// `slack_configs`. Tocsin adds `blocks`, `buttons` and `thread_replies`, which posts later
-/// notifications in the thread of the group's first message.
+/// `slack_configs`. Tocsin adds `layout`, `blocks`, `buttons` and `thread_replies`, which posts
+/// later notifications in the thread of the group's first message.
 public final class SlackKind implements IntegrationKind {
     private static final String APP_URL = "https://slack.com/api/chat.postMessage";
 
@@ -123,6 +127,7 @@ public final class SlackKind implements IntegrationKind {
                                                 settings.defaults(), target.http(), target.url())));
         int room =
                 BlockLimits.MAX_BLOCKS - (buttons.isPresent() ? SlackButtons.RESERVED_BLOCKS : 0);
+        Attachment attachment = attachment(settings);
         return new SlackMessage(
                 settings.text("channel"),
                 standard(settings, "username", "username"),
@@ -130,12 +135,32 @@ public final class SlackKind implements IntegrationKind {
                 standard(settings, "icon_url", "iconurl"),
                 settings.flag("link_names"),
                 settings.text("message_text"),
-                attachment(settings),
+                attachment,
                 new BlockLayout(
                         BlocksReader.read(settings.fields(), room),
                         room,
                         !settings.text("color").isEmpty()),
-                buttons);
+                buttons,
+                Layout.read(settings)
+                        .map(layout ->
+                                new SlackLayout(
+                                        layout,
+                                        ownKeys(settings),
+                                        settings.text("message_text"),
+                                        attachment)));
+    }
+
+    private static Set<String> ownKeys(Settings settings) {
+        // Another reader, so that unknown keys stay unread.
+        Fields fields = Fields.of(settings.fields().node(), new Problems());
+        return fields.keys().stream()
+                .filter(key ->
+                        switch (key) {
+                            case "link_names" -> fields.bool(key).orElse(false);
+                            case "color" -> !fields.text(key, "").isEmpty();
+                            default -> fields.node(key).isPresent();
+                        })
+                .collect(Collectors.toSet());
     }
 
     private static MessageField standard(Settings settings, String key, String template) {

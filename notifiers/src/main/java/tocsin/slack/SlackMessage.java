@@ -10,12 +10,15 @@ import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
+import tocsin.layout.internal.Message;
 import tocsin.notify.Notification;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +34,8 @@ record SlackMessage(
         String text,
         Attachment attachment,
         BlockLayout layout,
-        Optional<SlackButtons> buttons) {
+        Optional<SlackButtons> buttons,
+        Optional<SlackLayout> builtIn) {
     private static final int TITLE_RUNES = 1024;
     private static final TextLimit TEXT = new TextLimit(40_000, Unit.CHARACTERS);
     private static final TextLimit UPDATED_TEXT = new TextLimit(4_000, Unit.BYTES);
@@ -78,16 +82,38 @@ record SlackMessage(
     /// A confirmation dialog.
     record Confirm(String text, String title, String okText, String dismissText) {}
 
+    /// What is rendered once for an attempt.
+    ///
+    /// @param blocks if there are none, the attachment is used
+    /// @param message present with the built-in layout
+    record Content(List<Map<String, Object>> blocks, Optional<Message> message) {
+        Content withoutBlocks() {
+            return new Content(List.of(), message);
+        }
+    }
+
+    /// The user's blocks come first, and those of the built-in layout take their place if they
+    /// fail.
+    Content content(Notification notification, Renderer plain) throws InterruptedException {
+        List<Map<String, Object>> blocks = layout.render(notification, plain);
+        if (builtIn.isEmpty()) {
+            return new Content(blocks, Optional.empty());
+        }
+        Message message = builtIn.get().layout().compose(notification);
+        return new Content(
+                blocks.isEmpty() ? builtIn.get().blocks(message, escaping(plain)) : blocks,
+                Optional.of(message));
+    }
+
+    private static Renderer escaping(Renderer plain) {
+        return plain.escaping(SlackMessage::disarm, "__subject");
+    }
+
     /// The body of a message, without channel and thread.
     ///
-    /// @param blocks the rendered blocks; if there are none, the attachment is used
     /// @param isUpdate whether it is for `chat.update`, which accepts less text
-    JsonObject body(
-            Notification notification,
-            Renderer plain,
-            List<Map<String, Object>> blocks,
-            boolean isUpdate) {
-        Renderer render = plain.escaping(SlackMessage::disarm, "__subject");
+    JsonObject body(Notification notification, Renderer plain, Content content, boolean isUpdate) {
+        Renderer render = escaping(plain);
         TextLimit limit = isUpdate ? UPDATED_TEXT : TEXT;
         String messageText = render.fit(render.text(text), limit, SlackMessage::escape);
         JsonObject body =
@@ -97,32 +123,54 @@ record SlackMessage(
                         .some("icon_url", render.text(iconUrl))
                         .some("link_names", linkNames)
                         .some("text", messageText);
-        if (isUpdate && !layout.templates().isEmpty()) {
+        if (builtIn.isPresent()) {
+            body.with("unfurl_links", false).with("unfurl_media", false);
+        }
+        if (isUpdate && (builtIn.isPresent() || !layout.templates().isEmpty())) {
             // An update keeps the parts that it omits.
             body.with("blocks", List.of()).with("attachments", List.of());
         }
         Optional<Map<String, Object>> actions = buttons.flatMap(found -> found.block(notification));
-        if (blocks.isEmpty()) {
+        if (content.blocks().isEmpty()) {
+            Map<String, @Nullable Object> only = attachment(render, messageText);
+            if (content.message().isPresent() && "".equals(only.get("text"))) {
+                only.put("text", TEXT.cut(escape(content.message().get().plainText())));
+                only.remove("mrkdwn_in");
+            }
             // Top-level blocks would hide the text, and put the buttons above the attachment.
-            var attachments = new ArrayList<Object>(List.of(attachment(render, messageText)));
+            var attachments = new ArrayList<Object>(List.of(only));
             actions.ifPresent(block -> attachments.add(Map.of("blocks", List.of(block))));
             return body.with("attachments", attachments);
         }
-        List<Map<String, Object>> all = Stream.concat(blocks.stream(), actions.stream()).toList();
+        List<Map<String, Object>> all =
+                Stream.concat(content.blocks().stream(), actions.stream()).toList();
         String preview =
-                messageText.isBlank()
-                        ? limit.cut(escape(plain.required(attachment.fallback())))
-                        : messageText;
-        return layout.colored()
-                ? body.with(
-                        "attachments",
-                        List.of(
-                                new JsonObject()
-                                        .some("color", hex(render.text(attachment.color())))
-                                        .with("fallback", preview)
-                                        .with("blocks", all)
-                                        .map()))
-                : body.with("text", preview).with("blocks", all);
+                messageText.isBlank() ? limit.cut(escape(pushText(content, plain))) : messageText;
+        var attachments = new ArrayList<Object>();
+        if (layout.colored()) {
+            attachments.add(
+                    new JsonObject()
+                            .some("color", hex(render.text(attachment.color())))
+                            .with("fallback", preview)
+                            .with("blocks", all)
+                            .map());
+        } else {
+            body.with("text", preview).with("blocks", all);
+        }
+        if (layout.templates().isEmpty()
+                && builtIn.filter(found -> !Collections.disjoint(found.own(), SlackLayout.TRAILING))
+                        .isPresent()) {
+            Map<String, @Nullable Object> trailing = attachment(render, preview);
+            trailing.keySet().removeAll(Set.of("title", "title_link", "pretext", "text"));
+            attachments.add(trailing);
+        }
+        return body.some("attachments", attachments);
+    }
+
+    private String pushText(Content content, Renderer plain) {
+        return content.message()
+                .flatMap(message -> builtIn.map(found -> found.pushText(message, plain)))
+                .orElseGet(() -> plain.required(attachment.fallback()));
     }
 
     private Map<String, @Nullable Object> attachment(Renderer render, String messageText) {

@@ -158,7 +158,7 @@ final class BlockKitTest {
         String example = Files.readString(Path.of("../config/examples/slack/alertmanager.yml"));
         Notifier notifier =
                 notifier(
-                        example.substring(example.indexOf("send_resolved"))
+                        example.substring(example.lastIndexOf("send_resolved"))
                                 .replaceAll("(?m)^ {8}", "")
                                 .replace("buttons:", "buttons:\n  signing_secret: s"));
         notifier.send(Fixtures.notification(Fixtures.firing("a"), Fixtures.resolved("b")));

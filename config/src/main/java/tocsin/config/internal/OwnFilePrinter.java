@@ -25,7 +25,7 @@ public final class OwnFilePrinter {
             words(
                     """
                     rule_files external_labels evaluation self_scrape outbox destinations silences scopes
-                    storage otlp problems on_call.people on_call.schedules.NAME.rotations
+                    storage otlp problems messages on_call.people on_call.schedules.NAME.rotations
                     on_call.schedules.NAME.notices on_call.heartbeats.NAME.labels shadow_rules.groups
                     shadow_rules.live storages.write.queue_config alerting.alert_relabel_configs
                     alerting.alertmanagers.alert_relabel_configs alerting.alertmanagers.relabel_configs

@@ -8,7 +8,6 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.notify.Delivery;
-import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
@@ -34,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,18 +115,9 @@ final class SimSetup {
     }
 
     private static Receiver withNotifier(Receiver receiver, Notifier notifier) {
-        var integrations = new ArrayList<Integration>();
-        for (Integration each : receiver.integrations()) {
-            integrations.add(
-                    new Integration(
-                            each.name(),
-                            each.index(),
-                            each.sendResolved(),
-                            each.closesIncidents(),
-                            each.settings(),
-                            notifier));
-        }
-        return new Receiver(receiver.name(), integrations);
+        return new Receiver(
+                receiver.name(),
+                receiver.integrations().stream().map(each -> each.sendingTo(notifier)).toList());
     }
 
     /// Parses `alertmanager.yml`, `tocsin.yml` and one rule file.

@@ -4,9 +4,11 @@ import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
@@ -32,16 +34,26 @@ public record AlertRules(RuleStatusService rules, Queries queries) {
     /// @param storage empty for the default storage
     /// @param series the alert's labels that came from the query result
     /// @param from a time shortly before the alert became pending
+    /// @param group empty unless the rule is loaded here
     public record Rule(
-            String expression, String storage, Labels series, Instant from, Instant firedAt) {
-        String graphHref(Instant now) {
-            long minutes =
+            String expression,
+            String storage,
+            Labels series,
+            Instant from,
+            Instant firedAt,
+            Optional<RuleGroupSpec> group) {
+        /// How far back its graph reaches.
+        public Duration range(Instant now) {
+            return Duration.ofMinutes(
                     Math.clamp(
                             Duration.between(from, now).toMinutes(),
                             MARGIN.toMinutes(),
-                            MAX_GRAPH_RANGE.toMinutes());
+                            MAX_GRAPH_RANGE.toMinutes()));
+        }
+
+        String graphHref(Instant now) {
             return GraphPage.link(expression, storage)
-                    .with("g0.range_input", DurationText.format(Duration.ofMinutes(minutes)))
+                    .with("g0.range_input", DurationText.format(range(now)))
                     .with("threshold", "1")
                     .with("series", selector())
                     .with("fired", firedAt.toString())
@@ -67,6 +79,7 @@ public record AlertRules(RuleStatusService rules, Queries queries) {
             for (RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Alerting spec
                         && spec.name().equals(alert.name())
+                        && mayRaise(group.spec(), alert.labels())
                         && queries.storages().contains(queries.storageOf(group.spec()))
                         && linked.map(rule.query()::equals)
                                 .orElseGet(() -> hasStaticLabels(alert, spec))) {
@@ -76,11 +89,19 @@ public record AlertRules(RuleStatusService rules, Queries queries) {
                                     queries.storageOf(group.spec()),
                                     series.without(spec.labels().keySet()),
                                     from.minus(spec.holdFor()),
-                                    alert.startsAt()));
+                                    alert.startsAt(),
+                                    Optional.of(group.spec())));
                 }
             }
         }
-        return linked.map(expression -> new Rule(expression, "", series, from, alert.startsAt()));
+        return linked.map(expression ->
+                new Rule(expression, "", series, from, alert.startsAt(), Optional.empty()));
+    }
+
+    /// Teams and sources can have equal rules.
+    private static boolean mayRaise(RuleGroupSpec group, Labels alert) {
+        return group.scope().map(team -> team.contains(alert)).orElse(true)
+                && SourceGroups.mayHold(SourceGroups.sourceOf(group), alert);
     }
 
     private static boolean hasStaticLabels(Alert alert, RuleSpec spec) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Ordering;
 
 import tocsin.labels.Matcher;
+import tocsin.layout.internal.Severity;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package tocsin.server.ui.alerts;
+package tocsin.layout.internal;
 
 import tocsin.labels.Labels;
 
@@ -11,11 +11,11 @@ public enum Severity {
     INFO,
     OTHER;
 
-    static Severity of(Labels labels) {
+    public static Severity of(Labels labels) {
         return of(labels.get("severity"));
     }
 
-    static Severity of(String value) {
+    public static Severity of(String value) {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "critical",
                     "crit",
@@ -48,7 +48,7 @@ public enum Severity {
     }
 
     /// The CSS class.
-    String style() {
+    public String style() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

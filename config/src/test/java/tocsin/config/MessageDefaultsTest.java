@@ -1,0 +1,88 @@
+package tocsin.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import tocsin.layout.internal.MessageProvider;
+import tocsin.notify.Integration;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+final class MessageDefaultsTest {
+    private static final String ROUTES =
+            """
+            route: {receiver: a}
+            receivers:
+              - name: a
+                webhook_configs: [{url: 'http://a'}]
+                slack_configs: [{api_url: 'http://a', send_resolved: true}]
+              - name: b
+                slack_configs: [{api_url: 'http://b', layout: alertmanager}]
+              - name: c
+                pagerduty_configs: [{routing_key: c}]
+            """;
+
+    private final Problems problems = new Problems();
+
+    private Optional<AlertmanagerFile.Read> read(String global, String messages) {
+        var own = TocsinFile.read(Path.of("tocsin.yml"), "messages: {" + messages + "}", problems);
+        return OfflineReader.with(Map.of())
+                .read(
+                        Path.of("alertmanager.yml"),
+                        ROUTES + global,
+                        own.outgoing().mustache(),
+                        problems);
+    }
+
+    /// `L` is the layout, and `R` the resolution of muted alerts, which a replay must have too.
+    private static String describe(Integration each) {
+        return (MessageProvider.of(each.notifier()).flatMap(MessageProvider::layout).isPresent()
+                        ? "L"
+                        : "-")
+                + (each.sendingTo(_ -> null).resolvesWhenMuted() ? "R" : "-");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | '' | -- -- -- -R",
+                "global: {layout: tocsin} | '' | -- LR -- -R",
+                "'' | layout: tocsin | -- LR -- -R",
+                "global: | layout: tocsin | -- LR -- -R",
+                "'' | receivers: {a: {layout: tocsin}, b: {layout: tocsin}} | -- LR -- -R",
+                "'' | layout: tocsin, receivers: {a: {layout: alertmanager}} | -- -- -- -R",
+                "'' | layout: tocsin, send_resolved_when_muted: false | -- L- -- -R",
+                "global: {send_resolved_when_muted: true} | '' | -R -R -- -R"
+            })
+    void theNearestSettingApplies(String global, String messages, String expected) {
+        assertThat(
+                        read(global, messages).orElseThrow().pipeline().receivers().stream()
+                                .flatMap(each -> each.integrations().stream())
+                                .map(MessageDefaultsTest::describe))
+                .containsExactly(expected.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "layout: true | expected tocsin or alertmanager",
+                "layuot: tocsin | unknown field",
+                "receivers: {x: {layout: tocsin}} | undefined receiver",
+                "receivers: {c: {layout: tocsin}} | no slack_configs or email_configs",
+                "receivers: {b: {send_resolved_when_muted: true}} | needs send_resolved",
+                "receivers: {c: {send_resolved_when_muted: false}} | always closed"
+            })
+    void aSettingWithoutEffectIsReported(String messages, String expected) {
+        read("", messages);
+        assertThat(problems.all().toString() + problems.warnings())
+                .contains("tocsin.yml:1")
+                .containsOnlyOnce(expected);
+    }
+}
