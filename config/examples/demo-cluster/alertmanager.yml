@@ -1,3 +1,6 @@
+global:
+  layout: tocsin
+
 route:
   receiver: team-chat
   group_by: [alertname, region]
@@ -12,7 +15,7 @@ inhibit_rules:
     target_matchers: [ alertname!="NodeDown" ]
     equal: [instance]
 
-# All use the built-in receiver, which shows its notifications under /receivers.
+# The first four use the built-in receiver, which shows its notifications under /receivers.
 receivers:
   - name: pager
     webhook_configs:
@@ -26,3 +29,9 @@ receivers:
   - name: ben-phone
     webhook_configs:
       - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
+  # No route leads here. Its page in the console previews the messages for the firing alerts.
+  - name: slack-and-mail
+    slack_configs:
+      - {api_url: 'https://slack.invalid/', send_resolved: true}
+    email_configs:
+      - {to: ops@example.org, from: tocsin@example.org, smarthost: 'smtp.invalid:587', send_resolved: true}

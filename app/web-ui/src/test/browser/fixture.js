@@ -30,7 +30,8 @@ export async function startFixture() {
   const member = await startMember({
     "alertmanager.yml": {
       route: { receiver: "web", group_by: ["alertname"], group_wait: "0s", routes: [{ matchers: ["team=db"], receiver: "db" }, { matchers: ["alertname=Wave"], receiver: "pager" }] },
-      receivers: [{ name: "web" }, { name: "db" }, { name: "duty" }, { name: "pager", webhook_configs: [{ url: `http://${address}/hook` }] }],
+      receivers: [{ name: "web" }, { name: "db" }, { name: "duty" }, { name: "pager", webhook_configs: [{ url: `http://${address}/hook` }] },
+        { name: "mail", email_configs: ["alertmanager", "tocsin"].map((layout) => ({ layout, to: "a@example.org", from: "b@example.org", smarthost: address })) }],
     },
     "rules.yml": { groups: [{ name: "g", interval: "2s", rules: [
       { alert: "Wave", expr: "sin(vector(time() / 200)) + 5 > 3", labels: { severity: "warning", size: "{{ len $labels }}" }, annotations: { summary: "<b>See</b> https://example.org/runbook." } },

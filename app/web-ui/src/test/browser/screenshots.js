@@ -17,12 +17,15 @@ const disk = await eventually(async () => {
   return (await get("api/v2/alerts?filter=alertname=DiskAlmostFull"))[0].fingerprint;
 }, 180_000);
 
+const diskGroup = (await get("api/tocsin/v1/inbox")).find((each) => each.title.startsWith("DiskAlmostFull")).message.groupKey;
+
 const browser = await launchBrowser();
 for (const [file, device, path, content] of [
   ["console.png", DESKTOP, "", ".group-row .acknowledged"],
   ["console-phone.png", PHONE, "", ".excerpt"],
   ["console-alert.png", DESKTOP, `alerts/${disk}`, "main:has(canvas):has(.timeline)"],
   ["console-explain.png", { viewport: { width: 1280, height: 560 } }, "explain?filter=BackupTooOld", ".timeline"],
+  ["console-messages.png", { viewport: { width: 1100, height: 680 } }, `receiver?name=slack-and-mail&alerts=${encodeURIComponent(diskGroup)}#preview`, "iframe"],
   ["console-on-call.png", DESKTOP, await startRota(), ".period.override"],
 ]) {
   const page = await browser.newPage({ ...device, timezoneId: "UTC" });

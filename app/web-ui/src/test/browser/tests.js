@@ -445,3 +445,16 @@ scenario("axe-core finds no serious violation, and no page is wider than the scr
   }
   assert.deepEqual(found, []);
 });
+
+scenario("both kinds of mail are previewed, and fit a phone", async () => {
+  page = await login("admin", { viewport: PHONE });
+  await open("receiver?name=mail");
+  await page.getByLabel("Alerts to preview").selectOption("example");
+  await submit("Show");
+  for (const index of [0, 1]) {
+    const mail = page.locator("iframe").nth(index).contentFrame().locator("html");
+    assert.match(await mail.innerText(), /The data volume of db1/);
+    assert.ok(await mail.evaluate((root) => root.scrollWidth <= root.clientWidth));
+  }
+  await page.close();
+});

@@ -244,6 +244,27 @@ public final class PipelineOutboxService implements OutboxService {
         return Optional.of(html ? words.html(template) : words.text(template));
     }
 
+    @Override
+    public List<String> currentGroups() throws InterruptedException {
+        return ask(pipeline ->
+                pipeline.views().groups(_ -> true).stream()
+                        .map(each -> each.group().key())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    @Override
+    public List<Previewed> preview(String name, String groupKey) throws InterruptedException {
+        Optional<Receiver> receiver =
+                receivers().stream().filter(each -> each.name().equals(name)).findFirst();
+        Optional<Notification> about =
+                groupKey.isEmpty() ? Optional.of(MessagePreviews.example(now())) : newest(groupKey);
+        return receiver.isPresent() && about.isPresent()
+                ? MessagePreviews.of(receiver.get(), about.get())
+                : List.of();
+    }
+
     /// Newest first.
     private Stream<Event> deliveries(EventQuery query) {
         return history.store()

@@ -177,6 +177,7 @@ public final class Demo {
             out.println("  console        " + url(member) + "/");
         }
         out.println("  notifications  " + url(0) + "/receivers");
+        out.println("  Slack and mail " + url(0) + "/receiver?name=slack-and-mail");
         if (teams) {
             out.println("  teams          " + url(0) + "/teams");
         }

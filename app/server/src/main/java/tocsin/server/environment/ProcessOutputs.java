@@ -13,6 +13,7 @@ import tocsin.server.member.environment.Outputs;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.shadow.AlertmanagerClient;
+import tocsin.server.trends.TrendSearches;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,7 @@ public record ProcessOutputs(
         Telemetry telemetry,
         AlertmanagersPart alertmanagers,
         ProcessMetrics metrics,
+        TrendSearches trends,
         Options.Shadow shadow,
         Calendars.Loader calendars,
         Lifecycle lifecycle)
@@ -30,6 +32,7 @@ public record ProcessOutputs(
     @Override
     public PipelineConfig notifiers(AlertmanagerFile.Read routing) {
         metrics.watch(routing.pipeline().receivers());
+        trends.serve(routing.pipeline().receivers());
         return telemetry.use(routing);
     }
 

@@ -10,9 +10,11 @@ import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.oncall.internal.Rosters;
 import tocsin.server.adapters.ConsolePart;
+import tocsin.server.adapters.MemberRuleStatus;
 import tocsin.server.adapters.ProcessProblems;
 import tocsin.server.adapters.ShadowedRules;
 import tocsin.server.adapters.StalledLoops;
+import tocsin.server.adapters.TrendQueries;
 import tocsin.server.api.tocsin.OnCallTokens;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.environment.AlertmanagersPart;
@@ -53,6 +55,8 @@ import tocsin.server.reload.SavedSnapshot;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.StoragesPart;
+import tocsin.server.trends.TrendSearches;
+import tocsin.server.ui.alerts.AlertRules;
 import tocsin.version.Version;
 
 import java.net.InetSocketAddress;
@@ -126,11 +130,13 @@ public final class Assembly {
                         "telemetry", new Telemetry(options, first.routing(), network, registry));
         var alertmanagers = AlertmanagersPart.open(options, first.own(), lifecycle, registry);
         Lifecycle ofStorages = lifecycle.opened("storages", new Lifecycle());
+        var trends = new TrendSearches(InstantSource.system(), registry);
         var outputs =
                 new ProcessOutputs(
                         telemetry,
                         alertmanagers,
                         process,
+                        trends,
                         options.shadow(),
                         new CalendarDownloads(network),
                         lifecycle);
@@ -144,6 +150,16 @@ public final class Assembly {
         alertmanagers.recordIn(member.pipeline().rejectedAlerts());
         var storages = new StoragesPart(member, settings, budget, ofStorages, registry);
         Map<String, Served> served = storages.use(first.own().storages());
+        var alertRules =
+                new AlertRules(
+                        new MemberRuleStatus(member.rules(), reader), storages.consoleQueries());
+        trends.use(receiver ->
+                new TrendQueries(
+                        alertRules,
+                        storages.consoleQueries(),
+                        config,
+                        receiver,
+                        member.clock().instant()));
         var shadowed = new ShadowedRules(member.rules(), storages, config);
         var shadowRules =
                 ShadowRulesPart.open(

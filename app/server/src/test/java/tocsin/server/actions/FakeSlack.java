@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /// Slack's Web API, response URLs and signed clicks. It also issues OAuth 2 tokens at `/token`.
 final class FakeSlack implements AutoCloseable {
@@ -39,13 +40,24 @@ final class FakeSlack implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<Map.Entry<String, JsonNode>> requests = new CopyOnWriteArrayList<>();
 
+    /// Which requests get a 429, by their path and channel.
+    volatile Predicate<String> limited = _ -> false;
+
     FakeSlack() throws IOException {
         server.createContext(
                 "/",
                 exchange -> {
                     String path = exchange.getRequestURI().getPath();
                     if (!path.equals("/token")) {
-                        requests.add(Map.entry(path, JSON.readTree(exchange.getRequestBody())));
+                        JsonNode body = JSON.readTree(exchange.getRequestBody());
+                        if (limited.test(path + " " + body.path("channel").asText())) {
+                            requests.add(Map.entry("limited", body));
+                            exchange.getResponseHeaders().add("Retry-After", "600");
+                            exchange.sendResponseHeaders(429, -1);
+                            exchange.close();
+                            return;
+                        }
+                        requests.add(Map.entry(path, body));
                     }
                     exchange.getResponseHeaders().add("Content-Type", "application/json");
                     exchange.sendResponseHeaders(200, OK.length);

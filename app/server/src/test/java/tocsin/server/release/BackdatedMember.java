@@ -33,6 +33,7 @@ import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.reload.ConfigReader;
+import tocsin.server.trends.TrendSearches;
 import tocsin.version.Version;
 
 import java.lang.reflect.InvocationTargetException;
@@ -72,6 +73,7 @@ final class BackdatedMember implements AutoCloseable {
                                 new Telemetry(options, config.routing(), network, registry)),
                         AlertmanagersPart.open(options, config.own(), lifecycle, registry),
                         metrics,
+                        new TrendSearches(InstantSource.system(), registry),
                         options.shadow(),
                         new CalendarDownloads(network),
                         lifecycle);

@@ -111,4 +111,17 @@ public record ScopedOutbox(OutboxService all, TeamRouting routing) implements Ou
                 ? all.render(groupKey, template, html)
                 : Optional.empty();
     }
+
+    @Override
+    public List<String> currentGroups() throws InterruptedException {
+        return keep(all.currentGroups(), VisibleRouting::previewsGroup);
+    }
+
+    @Override
+    public List<Previewed> preview(String receiver, String groupKey) throws InterruptedException {
+        return allows(visible ->
+                visible.owns(receiver) && (groupKey.isEmpty() || visible.previewsGroup(groupKey)))
+                ? all.preview(receiver, groupKey)
+                : List.of();
+    }
 }

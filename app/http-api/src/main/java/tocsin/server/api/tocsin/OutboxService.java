@@ -1,6 +1,7 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
@@ -62,4 +63,18 @@ public interface OutboxService {
     /// unknown group.
     Optional<String> render(String groupKey, String template, boolean html)
             throws InterruptedException, WordingException;
+
+    /// The keys of the current groups of all receivers.
+    List<String> currentGroups() throws InterruptedException;
+
+    /// Renders a receiver's mail and Slack messages without sending them. There are none for an
+    /// unknown group.
+    ///
+    /// @param groupKey empty for example alerts
+    List<Previewed> preview(String receiver, String groupKey) throws InterruptedException;
+
+    /// The message of one integration.
+    ///
+    /// @param problems how it differs from what is configured
+    record Previewed(Place place, boolean hasLayout, Preview message, List<String> problems) {}
 }

@@ -3,6 +3,7 @@ package tocsin.server.api.tocsin;
 import tocsin.integration.WordingException;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.layout.internal.Preview;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
@@ -159,5 +160,22 @@ public final class FakeOutboxService implements OutboxService {
     /// The retries and discards so far.
     public List<String> decided() {
         return decided;
+    }
+
+    @Override
+    public List<String> currentGroups() {
+        return List.of(GROUP);
+    }
+
+    @Override
+    public List<Previewed> preview(String receiver, String groupKey) {
+        return receiver.equals("chat")
+                ? List.of(
+                        new Previewed(
+                                new Place(receiver, "email", 0),
+                                true,
+                                new Preview("About " + groupKey, List.of(), "\"><script>"),
+                                List.of()))
+                : List.of();
     }
 }

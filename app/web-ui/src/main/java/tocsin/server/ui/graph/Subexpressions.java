@@ -23,10 +23,10 @@ public final class Subexpressions {
     private Subexpressions() {}
 
     /// An expression without its comparisons, and what it was compared with.
-    record Condition(String value, List<String> thresholds) {}
+    public record Condition(String value, List<String> thresholds) {}
 
     /// Splits `a > 5` into `a` and `5`, so that a graph also shows the values that did not fire.
-    static Condition condition(String text) {
+    public static Condition condition(String text) {
         var thresholds = new LinkedHashSet<String>();
         String value = parse(text).map(expr -> withoutComparisons(expr, thresholds)).orElse(text);
         return thresholds.isEmpty() || thresholds.size() > MAX_THRESHOLDS

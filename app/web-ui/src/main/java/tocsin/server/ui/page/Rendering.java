@@ -210,6 +210,22 @@ public final class Rendering {
                         .type("text/html; charset=utf-8"));
     }
 
+    /// Allows the inline styles and pictures of a mail in a sandboxed frame, which inherits the
+    /// policy of its page. It can still run no script, and load nothing from another site.
+    public static Response framingMail(Response page) {
+        page.getHeaders()
+                .putSingle(
+                        "Content-Security-Policy",
+                        POLICY.replace("style-src", "style-src 'unsafe-inline'")
+                                .replace("img-src", "img-src data:"));
+        return page;
+    }
+
+    /// Whether the caller is at least an editor in the scope of the request.
+    public static boolean mayEdit() {
+        return rights(Caller.current()) != Role.VIEWER;
+    }
+
     private static Response secured(Response.ResponseBuilder response) {
         return response.header("Content-Security-Policy", POLICY)
                 .header("X-Content-Type-Options", "nosniff")

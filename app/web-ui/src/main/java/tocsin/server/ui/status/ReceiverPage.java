@@ -33,6 +33,7 @@ import tocsin.server.ui.page.RouteText;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// `/receiver?name=…`: a receiver's health and outbox, test notifications and template previews.
 @Path("/receiver")
@@ -81,7 +82,8 @@ public final class ReceiverPage {
             List<TestResult> results,
             boolean tested,
             boolean testable,
-            TemplatePreview preview) {
+            TemplatePreview preview,
+            Optional<MessagesView> messages) {
         boolean hasSteps() {
             return !steps.isEmpty();
         }
@@ -187,6 +189,12 @@ public final class ReceiverPage {
                         .limit(MAX_ENTRIES)
                         .map(each -> outboxRow(each, now))
                         .toList();
+        List<String> groups = outbox.groups(name);
+        // Like any output of a template, a preview can show the text of template files.
+        Optional<MessagesView> messages =
+                Rendering.mayEdit()
+                        ? MessagesView.of(outbox, name, groups, form.field("alerts"))
+                        : Optional.empty();
         var model =
                 new Model(
                         name,
@@ -200,9 +208,16 @@ public final class ReceiverPage {
                         results,
                         !results.isEmpty(),
                         outbox.isTestable(name),
-                        preview(form));
-        return render.answer(
-                Page.still("receiver", "Receiver " + name, "Receivers", model), uri, headers);
+                        preview(form, groups),
+                        messages);
+        Response page =
+                render.answer(
+                        Page.still("receiver", "Receiver " + name, "Receivers", model),
+                        uri,
+                        headers);
+        return messages.filter(MessagesView::hasMail).isPresent()
+                ? Rendering.framingMail(page)
+                : page;
     }
 
     private static OutboxRow outboxRow(Letters.Entry entry, Instant now) {
@@ -217,12 +232,12 @@ public final class ReceiverPage {
                 letter.cause());
     }
 
-    private TemplatePreview preview(Form form) throws InterruptedException {
+    private TemplatePreview preview(Form form, List<String> keys) throws InterruptedException {
         String template = form.field("template");
         String group = form.field("group");
         boolean html = form.field("type").equals("html");
         List<Choice> groups =
-                outbox.groups(form.name()).stream()
+                keys.stream()
                         .map(key -> new Choice(key, RouteText.group(key), key.equals(group)))
                         .toList();
         boolean renders = form.posted() && form.field("do").equals("render");

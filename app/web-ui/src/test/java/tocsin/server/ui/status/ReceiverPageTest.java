@@ -120,4 +120,12 @@ class ReceiverPageTest {
         fields[7] = "{{";
         assertThat(post("same-origin", fields).body()).contains("template: :1: as asked");
     }
+
+    @Test
+    void aMailIsPreviewedInASandbox() throws Exception {
+        assertThat(page("chat"))
+                .contains("About {}:", "<iframe sandbox ", "srcdoc=\"&quot;&gt;&lt;script&gt;\"");
+        assertThat(page("chat&alerts=example")).contains("About </p>");
+        assertThat(page("pager")).doesNotContain("Example alerts");
+    }
 }

@@ -1,0 +1,5 @@
+/// Finds the recent values of alerts for their messages.
+@NullMarked
+package tocsin.server.trends;
+
+import org.jspecify.annotations.NullMarked;
