@@ -3,14 +3,21 @@ package tocsin.benchmarks.words;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Measures how long it takes to notify a slow webhook of many groups that are due together.
 ///
 /// Usage: `java GroupsAtOnce.java BASE WEBHOOK-PORT [groups=5000] [rounds=4] [response-ms=50]`.
-/// Each round uses new groups.
+/// Each round uses new groups. With `-Dintegration=email`, the port speaks SMTP.
 public final class GroupsAtOnce {
     private static final int BATCH = 500;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -57,17 +64,60 @@ public final class GroupsAtOnce {
         }
 
         void serve(HttpExchange exchange) throws IOException {
+            exchange.getRequestBody().readAllBytes();
+            boolean isSlack = exchange.getRequestURI().getPath().equals("/slack");
+            answer(() -> {
+                exchange.sendResponseHeaders(200, isSlack ? 2 : -1);
+                if (isSlack) {
+                    exchange.getResponseBody().write("ok".getBytes(StandardCharsets.UTF_8));
+                }
+                exchange.close();
+            });
+        }
+
+        void acceptMail(ServerSocket server) {
+            try {
+                while (true) {
+                    Socket client = server.accept();
+                    Thread.ofVirtual().start(() -> serveMail(client));
+                }
+            } catch (IOException _) {
+                // The benchmark has ended.
+            }
+        }
+
+        private void serveMail(Socket client) {
+            try (client;
+                    var in =
+                            new BufferedReader(
+                                    new InputStreamReader(
+                                            client.getInputStream(), StandardCharsets.UTF_8))) {
+                var out = new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8);
+                out.print("220 ready\r\n");
+                for (String line = in.readLine();
+                        line != null && !line.equals("QUIT");
+                        line = in.readLine()) {
+                    out.print(line.equals("DATA") ? "354 go on\r\n" : "250 ok\r\n");
+                    if (line.equals("DATA") && in.lines().anyMatch("."::equals)) {
+                        answer(() -> out.print("250 ok\r\n"));
+                    }
+                }
+                out.print("221 bye\r\n");
+            } catch (IOException e) {
+                System.err.println("SMTP: " + e);
+            }
+        }
+
+        private void answer(Closeable request) throws IOException {
             first.compareAndSet(0, System.nanoTime());
             int now = inside.incrementAndGet();
             mostInside.accumulateAndGet(now, Math::max);
-            exchange.getRequestBody().readAllBytes();
             try {
                 Thread.sleep(answerMillis);
             } catch (InterruptedException e) {
                 throw new IOException(e);
             }
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
+            request.close();
             inside.decrementAndGet();
             last.accumulateAndGet(System.nanoTime(), Math::max);
             answered.incrementAndGet();
@@ -81,18 +131,25 @@ public final class GroupsAtOnce {
         var sink = new Sink(args.length > 4 ? Integer.parseInt(args[4]) : 50);
         var address =
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[1]));
-        HttpServer server = HttpServer.create(address, 8_192);
-        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/", sink::serve);
-        server.start();
-        try {
+        try (var _ = listen(address, sink)) {
             var load = new GroupsAtOnce(args[0], sink);
             for (int round = 0; round < rounds; round++) {
                 load.round(round, groups);
             }
-        } finally {
-            server.stop(0);
         }
+    }
+
+    private static Closeable listen(InetSocketAddress address, Sink sink) throws IOException {
+        if ("email".equals(System.getProperty("integration"))) {
+            var smtp = new ServerSocket(address.getPort(), 8_192, address.getAddress());
+            Thread.ofVirtual().start(() -> sink.acceptMail(smtp));
+            return smtp;
+        }
+        HttpServer server = HttpServer.create(address, 8_192);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext("/", sink::serve);
+        server.start();
+        return () -> server.stop(0);
     }
 
     private void round(int round, int groups) throws Exception {
