@@ -57,7 +57,7 @@ final class TutorialsIT {
                             .replace("https://hooks.slack.com", providers.slackUrl())
                             .replace("smtp.example.org:587", providers.smarthost())
                             .replace("smtp_require_tls: true", "smtp_require_tls: false"));
-            String title = "[FIRING:1] BackupFailed (db1)";
+            String title = "[FIRING] BackupFailed on db1";
             assertThat(providers.slackMessages)
                     .hasSize(2)
                     .last()
