@@ -82,6 +82,14 @@ final class DeliveryEventRecorder {
         }
         for (Effect effect : step.effects()) {
             switch (effect) {
+                case Effect.Enqueue _, Effect.Send _ when runner.isDeferred() -> {}
+                case Effect.WriteLog write when runner.wasRetryOfDeferred() ->
+                        deferred(
+                                key,
+                                write.plan().selection(),
+                                "deferred recipients accepted the mail");
+                case Effect.PersistFailure failure when runner.isDeferred() ->
+                        deferred(key, failure.selection(), "recipients deferred the mail again");
                 case Effect.Enqueue _ -> started(key);
                 case Effect.Send send -> sending(key, send, attempts);
                 case Effect.WriteLog write -> delivered(key, write, runner);
@@ -114,6 +122,11 @@ final class DeliveryEventRecorder {
             state.started = true;
             metrics.begun(key.integration(), key.receiver());
         }
+    }
+
+    /// The mail has been counted as delivered, so a retry is neither a notification nor a failure.
+    private void deferred(LogKey key, Selection selection, String outcome) {
+        held(key, selection, new Detail.Held(Reason.SENT, outcome), EventData.Marker.NONE);
     }
 
     private void waiting(LogKey key, Selection selection, PeerWait wait) {

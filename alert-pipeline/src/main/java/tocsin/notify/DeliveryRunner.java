@@ -138,6 +138,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return accepted.map(Request::details).orElseGet(SendDetails::new);
     }
 
+    /// Whether the delivery that is being recorded went only to deferred recipients.
+    boolean wasRetryOfDeferred() {
+        return accepted.flatMap(Request::retried).isPresent();
+    }
+
     /// Whether only deferred recipients wait, so that the notification counts as delivered.
     boolean isDeferred() {
         return deferred.isPresent();

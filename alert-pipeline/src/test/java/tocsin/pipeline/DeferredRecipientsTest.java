@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.history.Event;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
@@ -72,6 +73,28 @@ final class DeferredRecipientsTest {
         assertThat(away).containsExactly("firing");
         assertThat(duty).hasSize(1);
         assertThat(world.requests.getLast().alerts()).isEqualTo(world.requests.getFirst().alerts());
+    }
+
+    @Test
+    void theHistoryHasOneDeliveryAndNoFailure() {
+        full = false;
+        world.advance(120);
+        List<Event> events =
+                members.values().stream()
+                        .flatMap(each ->
+                                each
+                                        .pipeline
+                                        .history()
+                                        .of(world.firing("Down", "1").fingerprint(), 100)
+                                        .stream())
+                        .toList();
+        assertThat(events)
+                .extracting(Event::kind)
+                .containsOnlyOnce(Event.Kind.DELIVERED)
+                .noneMatch(Event.Kind::isFailure);
+        assertThat(events)
+                .extracting(Event::detail)
+                .contains("deferred recipients accepted the mail");
     }
 
     @Test
