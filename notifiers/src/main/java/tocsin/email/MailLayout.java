@@ -20,7 +20,7 @@ import java.util.List;
 record MailLayout(Layout layout, boolean ownSubject, boolean ownHtml, boolean ownText) {
     private static final Mustache HTML =
             new DefaultMustacheFactory(new ClasspathResolver()) {
-                /// Attributes get only links and Tocsin's own text, which have no quotes.
+                // Attributes get only links and Tocsin's own text, which have no quotes.
                 @Override
                 public void encode(String value, Writer writer) {
                     try {

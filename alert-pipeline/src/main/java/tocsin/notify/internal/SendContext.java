@@ -2,17 +2,17 @@ package tocsin.notify.internal;
 
 import tocsin.labels.Fingerprint;
 import tocsin.receipt.internal.Urgency;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /// What the pipeline knows about a notification beyond its alerts.
 ///
 /// @param urgency of the firing alerts; one that is missing is new
 /// @param isStep whether an escalation step asks for it
 /// @param firingElsewhere how many notified alerts of the group still fire, but are muted or have
 ///   another route
-
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 public record SendContext(Map<Fingerprint, Urgency> urgency, boolean isStep, int firingElsewhere) {
     /// For a recipient to whom every alert is new.
     public static final SendContext FIRST = new SendContext(Map.of(), false, 0);
