@@ -227,6 +227,7 @@ final class EmailTest {
                         new MessageField("html", "", ""),
                         "t",
                         EmailSettings.Threading.OFF,
+                        Optional.empty(),
                         Optional.empty());
         return Fixtures.notifier(new Email(mail, Fixtures.NETWORK));
     }
