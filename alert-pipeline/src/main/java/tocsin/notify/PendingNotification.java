@@ -172,12 +172,12 @@ final class PendingNotification {
                         open,
                         integration.sendResolved(),
                         integration.closesIncidents(),
-                        integration.resolvesWhenMuted(),
                         repeatBefore,
                         now);
         Plan plan =
                 Planner.plan(
                         input,
+                        integration.resolvesWhenMuted(),
                         selection ->
                                 entry.filter(found ->
                                                 found.silences(

@@ -23,6 +23,7 @@ final class AlertSelector {
     static final int MAX_LATE = 10_000;
 
     private final PlanInput input;
+    private final boolean resolvesWhenMuted;
     private final Instant now;
     private final Set<Fingerprint> notified;
     private final Set<Fingerprint> awaited;
@@ -39,15 +40,16 @@ final class AlertSelector {
     private int overflow;
     private boolean hasFlushedFiring;
 
-    private AlertSelector(PlanInput input) {
+    private AlertSelector(PlanInput input, boolean resolvesWhenMuted) {
         this.input = input;
+        this.resolvesWhenMuted = resolvesWhenMuted;
         this.now = input.now();
         this.notified = input.last().map(LogEntry::notified).orElse(Set.of());
         this.awaited = input.last().map(LogEntry::awaited).orElse(Set.of());
     }
 
-    static Selection select(PlanInput input) {
-        return new AlertSelector(input).run();
+    static Selection select(PlanInput input, boolean resolvesWhenMuted) {
+        return new AlertSelector(input, resolvesWhenMuted).run();
     }
 
     private Selection run() {
@@ -133,7 +135,7 @@ final class AlertSelector {
                             (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
             case Eligibility.Routed _, Eligibility.Unrouted _ -> addUnmutedResolved(alert, false);
             case Eligibility.Muted(String by) when input.open().contains(alert.fingerprint()) -> {
-                if (input.resolvesWhenMuted()) {
+                if (resolvesWhenMuted) {
                     despite.add(by);
                     mutedIncluded++;
                     include(alert);
@@ -213,7 +215,7 @@ final class AlertSelector {
             if (mutedIncluded < alerts.size()) {
                 keepOpen.retainAll(input.open());
             }
-        } else if (input.resolvesWhenMuted()) {
+        } else if (resolvesWhenMuted) {
             mutedFiring.stream().filter(input.open()::contains).forEach(keepOpen::add);
         }
         outside.retainAll(notified);

@@ -29,6 +29,5 @@ public record PlanInput(
         Set<Fingerprint> open,
         boolean sendResolved,
         boolean closesIncidents,
-        boolean resolvesWhenMuted,
         Instant repeatBefore,
         Instant now) {}

@@ -23,7 +23,18 @@ public final class Planner {
             PlanInput input,
             Function<Selection, Optional<Instant>> droppedAt,
             Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
-        Selection selection = AlertSelector.select(input);
+        return plan(input, false, droppedAt, acknowledgement);
+    }
+
+    /// The same for an integration that may want the resolutions of muted alerts without closing
+    /// incidents.
+    public static Plan plan(
+            PlanInput input,
+            boolean resolvesWhenMuted,
+            Function<Selection, Optional<Instant>> droppedAt,
+            Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
+        Selection selection =
+                AlertSelector.select(input, resolvesWhenMuted || input.closesIncidents());
         if (selection.alerts().isEmpty()) {
             return new Plan.Skip(selection, new SkipReason.NoAlerts());
         }

@@ -96,7 +96,6 @@ final class PlannerTest {
                         last.map(LogEntry::awaited).orElse(Set.of()),
                         sendResolved,
                         closesIncidents,
-                        closesIncidents,
                         Instant.EPOCH,
                         NOW),
                 _ -> Optional.empty(),
