@@ -2,13 +2,21 @@ package tocsin.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.slack.api.SlackConfig;
+import com.google.gson.FieldNamingPolicy;
+import com.google.gson.GsonBuilder;
 import com.slack.api.methods.request.chat.ChatPostMessageRequest;
 import com.slack.api.model.block.ContextBlock;
+import com.slack.api.model.block.ContextBlockElement;
 import com.slack.api.model.block.HeaderBlock;
+import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.SectionBlock;
 import com.slack.api.model.block.composition.TextObject;
-import com.slack.api.util.json.GsonFactory;
+import com.slack.api.model.block.element.BlockElement;
+import com.slack.api.util.json.GsonBlockElementFactory;
+import com.slack.api.util.json.GsonContextBlockElementFactory;
+import com.slack.api.util.json.GsonLayoutBlockFactory;
+import com.slack.api.util.json.GsonTextObjectFactory;
+import com.slack.api.util.json.UnknownPropertyDetectionAdapterFactory;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,11 +49,19 @@ final class SlackLayoutTest {
         }
     }
 
-    /// Slack's library refuses unknown fields.
+    /// Slack's library refuses unknown fields. Its own set-up of these adapters needs its HTTP
+    /// client.
     private static ChatPostMessageRequest parse(String body) {
-        var strict = new SlackConfig();
-        strict.setFailOnUnknownProperties(true);
-        return GsonFactory.createSnakeCase(strict).fromJson(body, ChatPostMessageRequest.class);
+        return new GsonBuilder()
+                .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
+                .registerTypeAdapter(LayoutBlock.class, new GsonLayoutBlockFactory(true))
+                .registerTypeAdapter(TextObject.class, new GsonTextObjectFactory(true))
+                .registerTypeAdapter(
+                        ContextBlockElement.class, new GsonContextBlockElementFactory(true))
+                .registerTypeAdapter(BlockElement.class, new GsonBlockElementFactory(true))
+                .registerTypeAdapterFactory(new UnknownPropertyDetectionAdapterFactory())
+                .create()
+                .fromJson(body, ChatPostMessageRequest.class);
     }
 
     private static List<TextObject> texts(ChatPostMessageRequest message) {
