@@ -44,6 +44,14 @@ final class Listing {
         other.sections.forEach((section, entries) -> entries.forEach(entry -> add(section, entry)));
     }
 
+    /// A copy in whose entries one text is replaced.
+    Listing replacing(String old, String corrected) {
+        var copy = new Listing();
+        sections.forEach((section, entries) ->
+                entries.forEach(entry -> copy.add(section, entry.replace(old, corrected))));
+        return copy;
+    }
+
     Set<String> sections() {
         return sections.keySet();
     }

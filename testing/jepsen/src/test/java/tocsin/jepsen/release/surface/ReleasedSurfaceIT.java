@@ -203,12 +203,21 @@ class ReleasedSurfaceIT {
 
     private static void assertRemains(String name, Listing observed) throws IOException {
         Path file = LISTINGS.resolve(name);
-        assertThat(Listing.read(file).missingFrom(observed))
+        assertThat(corrected(Listing.read(file)).missingFrom(observed))
                 .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {
             observed.write(file);
         }
         assertThat(file).isNotEmptyFile();
+    }
+
+    /// Up to 0.5.0, the default mail was wider than a phone. All its other bytes must stay.
+    private static Listing corrected(Listing released) {
+        return RELEASE.matches("0\\.[1-5]\\.0")
+                ? released
+                : released.replacing(
+                        "width: 600px; max-width: 600px;",
+                        "width: 100%; max-width: 600px; word-break: break-word;");
     }
 }
