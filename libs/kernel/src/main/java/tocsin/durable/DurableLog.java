@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.files.internal.PrivateFiles;
 import tocsin.replica.NewerVersionException;
 
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -167,12 +167,7 @@ public final class DurableLog implements RecordLog {
     }
 
     private void openSegment() throws IOException {
-        channel =
-                FileChannel.open(
-                        segment(number),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE);
+        channel = PrivateFiles.create(segment(number));
         inSegment = 0;
         safe = 0;
         Segment.syncFolder(folder);
@@ -404,12 +399,7 @@ public final class DurableLog implements RecordLog {
     }
 
     private static long write(Path file, Iterable<byte[]> records) throws IOException {
-        try (FileChannel to =
-                FileChannel.open(
-                        file,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
+        try (FileChannel to = PrivateFiles.create(file)) {
             var draft = ByteBuffer.allocate(BUFFER);
             for (byte[] record : records) {
                 if (record.length > Segment.LARGEST_RECORD) {

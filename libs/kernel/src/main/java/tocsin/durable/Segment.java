@@ -1,5 +1,7 @@
 package tocsin.durable;
 
+import tocsin.files.internal.PrivateFiles;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -124,12 +126,7 @@ final class Segment {
     }
 
     private static void copy(FileChannel from, List<Gap> stretches, Path to) throws IOException {
-        try (FileChannel out =
-                FileChannel.open(
-                        to,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
+        try (FileChannel out = PrivateFiles.create(to)) {
             for (Gap stretch : stretches) {
                 long at = stretch.from();
                 while (at < stretch.to()) {

@@ -82,7 +82,7 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
     /// Reads or creates the name. The file also holds its own inode number, so that a copied
     /// directory gets a new name.
     private static String name(Path file) throws IOException {
-        List<String> kept = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        List<String> kept = Files.exists(file) ? lines(file) : List.of();
         String name = kept.isEmpty() ? "" : kept.getFirst().strip();
         String number = kept.size() < 2 ? "" : kept.get(1).strip();
         boolean isCopy = !number.isEmpty() && !number.equals(number(file));
@@ -101,6 +101,16 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
         Files.writeString(draft, taken + "\n" + number(draft) + "\n");
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         return taken;
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new IOException(
+                    file + " is unreadable (" + e + "); delete it to give the member a new name",
+                    e);
+        }
     }
 
     private static String number(Path file) throws IOException {

@@ -3,6 +3,8 @@ package tocsin.server.environment;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
+import tocsin.files.internal.PrivateFiles;
+import tocsin.server.configs.HistorySchema;
 import tocsin.server.files.RestoreMarker;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.MapLogs;
@@ -46,6 +48,9 @@ final class DiskLogs implements MapLogs {
 
     @Override
     public RecordLog open(String map) throws IOException {
+        if (map.equals(HistorySchema.NAME)) {
+            PrivateFiles.restrict(folder.resolve(map));
+        }
         var log = DurableLog.open(folder.resolve(map), disk);
         logs.put(map, log);
         return log;

@@ -4,9 +4,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.files.internal.PrivateFiles;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.configs.HistorySchema;
 import tocsin.server.files.RestoreMarker;
 import tocsin.storage.block.BlockFolders;
 
@@ -85,7 +87,9 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         Files.createDirectory(staging);
         try {
+            PrivateFiles.restrict(staging);
             Manifest manifest = ArchiveReader.extract(file, staging);
+            PrivateFiles.restrict(staging.resolve("state").resolve(HistorySchema.NAME));
             RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
             install(staging);
             return manifest;
