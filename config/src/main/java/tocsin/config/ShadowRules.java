@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.Wildcards;
 import tocsin.http.HttpSettings;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.internal.group.SourceGroups;
@@ -51,7 +52,7 @@ public record ShadowRules(
     public record Selector(Pattern file, Pattern group, String text) {
         /// Whether it selects a group. It selects the copies for all sources, or none.
         public boolean matches(String ofFile, String ofGroup) {
-            return file.matcher(SourceGroups.writtenFile(ofFile)).matches()
+            return Wildcards.matchesFile(file, SourceGroups.writtenFile(ofFile))
                     && group.matcher(ofGroup).matches();
         }
     }

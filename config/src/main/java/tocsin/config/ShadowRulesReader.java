@@ -22,10 +22,12 @@ final class ShadowRulesReader {
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    private final Path folder;
     private final HttpConfigReader http;
 
     /// Relative paths are resolved against `folder`.
     ShadowRulesReader(Path folder) {
+        this.folder = folder;
         this.http = new HttpConfigReader(folder);
     }
 
@@ -51,6 +53,13 @@ final class ShadowRulesReader {
                         positive(fields, "interval", INTERVAL),
                         fields.duration("tolerance").orElse(TOLERANCE),
                         Set.copyOf(fields.texts("ignore_labels")));
+        if (section.groups().isEmpty()) {
+            fields.problems()
+                    .warn(
+                            fields.node(),
+                            "groups is empty, so no rule is in shadow mode; remove the key to"
+                                    + " select all");
+        }
         fields.done("shadow_rules");
         return section;
     }
@@ -93,7 +102,7 @@ final class ShadowRulesReader {
         return duration;
     }
 
-    private static List<Selector> selectors(Fields section, String key) {
+    private List<Selector> selectors(Fields section, String key) {
         var selectors = new ArrayList<Selector>();
         for (var item : section.items(key)) {
             Fields fields = Fields.of(item, section.problems());
@@ -108,12 +117,12 @@ final class ShadowRulesReader {
         return selectors;
     }
 
-    private static Selector selector(Optional<String> file, Optional<String> group) {
+    private Selector selector(Optional<String> file, Optional<String> group) {
         var text = new ArrayList<String>();
         file.ifPresent(glob -> text.add("file: " + glob));
         group.ifPresent(glob -> text.add("group: " + glob));
         return new Selector(
-                Wildcards.compile(file.orElse("*")),
+                Wildcards.forFiles(file.orElse("*"), folder),
                 Wildcards.compile(group.orElse("*")),
                 "{" + String.join(", ", text) + "}");
     }

@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.Wildcards;
 import tocsin.http.HttpSettings;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
@@ -117,7 +118,8 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
     public record Route(Optional<Pattern> file, Optional<Pattern> group, String storage) {
         /// Whether the route matches a group.
         public boolean fits(String ofFile, String ofGroup) {
-            return file.map(pattern -> pattern.matcher(SourceGroups.writtenFile(ofFile)).matches())
+            return file.map(pattern ->
+                            Wildcards.matchesFile(pattern, SourceGroups.writtenFile(ofFile)))
                             .orElse(true)
                     && group.map(pattern -> pattern.matcher(ofGroup).matches()).orElse(true);
         }

@@ -78,8 +78,8 @@ final class StoragesReader {
         return name;
     }
 
-    private static Route route(Fields fields, Set<String> names) {
-        Optional<Pattern> file = fields.text("file").map(Wildcards::compile);
+    private Route route(Fields fields, Set<String> names) {
+        Optional<Pattern> file = fields.parsed("file", text -> Wildcards.forFiles(text, folder));
         Optional<Pattern> group = fields.text("group").map(Wildcards::compile);
         if (file.isEmpty() && group.isEmpty()) {
             fields.problem("file", "expected \"file\", \"group\" or both");
@@ -214,6 +214,9 @@ final class StoragesReader {
                         (int) count(fields, "max_pending", MAX_PENDING),
                         queue.map(StoragesReader::shards).orElse(SHARDS),
                         http(fields, true));
+        if (queue.filter(of -> of.has("max_samples_per_send")).isPresent()) {
+            fields.ignored("max_samples_per_send", "queue_config overrides it");
+        }
         fields.done("write");
         return write;
     }

@@ -156,12 +156,6 @@ public record PerSource(
     }
 
     private boolean matches(String path) {
-        String absolute = Path.of(path).toAbsolutePath().normalize().toString();
-        return matches(file, path)
-                || matches(folder.resolve(file).normalize().toString(), absolute);
-    }
-
-    private static boolean matches(String glob, String path) {
-        return Wildcards.compile(glob).matcher(path).matches();
+        return Wildcards.matchesFile(Wildcards.forFiles(file, folder), path);
     }
 }
