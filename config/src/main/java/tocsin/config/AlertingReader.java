@@ -81,6 +81,15 @@ final class AlertingReader {
                         relabel,
                         RelabelReader.read(fields, "alert_relabel_configs"),
                         fields.bool("multi_tenant").orElse(false));
+        if (set.discoveries().stream()
+                .allMatch(each ->
+                        each instanceof Discovery.Static(var groups)
+                                && groups.stream().allMatch(group -> group.targets().isEmpty()))) {
+            fields.problems()
+                    .warn(
+                            fields.node(),
+                            "has no targets, so it gets no alerts; add static_configs");
+        }
         fields.done("alertmanagers");
         return set;
     }
@@ -166,6 +175,9 @@ final class AlertingReader {
         }
         var dns =
                 new Dns(names, kind, (int) port, positive(fields, "refresh_interval", DNS_REFRESH));
+        if (kind == Dns.Kind.SRV && port > 0) {
+            fields.withoutEffect("an SRV record has its own port; set type to A", "port");
+        }
         fields.done("dns_sd_configs");
         return dns;
     }

@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.Variables;
 import tocsin.integration.Sha256;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -47,6 +48,9 @@ record ConfigDocument(
         var includes =
                 new Includes(file, expand, within(limit.map(ConfigSources::includes)), problems);
         Mapping merged = includes.merge(mapping.without(EXPAND_ENV));
+        if (mapping.find(EXPAND_ENV).isEmpty()) {
+            Variables.warnOfUnexpanded(merged, "set expand_env: true", problems);
+        }
         YamlNode expanded = merged.mapScalars(expand);
         YamlNode printable =
                 merged.mapScalars(value -> PrintedVariables.choose(value, expand.apply(value)));

@@ -21,6 +21,11 @@ final class DestinationsReader {
     private static Destinations destinations(Fields fields) {
         List<Cidr> allow = blocks(fields, "allow");
         var deny = new ArrayList<>(blocks(fields, "deny"));
+        for (Cidr denied : deny) {
+            if (allow.stream().anyMatch(block -> block.includes(denied))) {
+                fields.withoutEffect("allow overrides its entry " + denied, "deny");
+            }
+        }
         if (fields.bool("deny_defaults").orElse(true)) {
             deny.addAll(Destinations.DEFAULT.deny());
         }

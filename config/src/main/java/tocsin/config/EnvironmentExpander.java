@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.Variables;
 import tocsin.labels.Quoting;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode.Scalar;
@@ -24,9 +25,6 @@ final class EnvironmentExpander {
     /// templates, and do not match.
     private static final Pattern REFERENCE =
             Pattern.compile("\\$\\$\\{|\\$\\{([A-Za-z_]\\w*+)([^}]*+)(}?)");
-
-    /// A byte order mark, and a final line break of any system.
-    private static final Pattern FILE_MARKS = Pattern.compile("\\A\\ufeff|(\\r?\\n|\\r)\\z");
 
     /// Shorter values would match ordinary text.
     private static final int MIN_REDACTED_LENGTH = 4;
@@ -83,9 +81,7 @@ final class EnvironmentExpander {
         if (!hasDefault && !environment.containsKey(name)) {
             problems.add(at, "environment variable " + name + " is not set");
         }
-        // A Kubernetes secret that was created from a file usually ends with a line break. A shell
-        // that sources a Windows file leaves only its carriage return.
-        String value = FILE_MARKS.matcher(environment.getOrDefault(name, "")).replaceAll("");
+        String value = Variables.withoutFileMarks(environment.getOrDefault(name, ""));
         used.put(name, value);
         return value.isEmpty() && hasDefault ? modifier.substring(2) : value;
     }

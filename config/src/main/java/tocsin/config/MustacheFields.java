@@ -154,7 +154,9 @@ public final class MustacheFields {
         }
 
         private YamlNode integrations(YamlNode node) {
-            if (!(node instanceof Sequence list) || change.index >= list.items().size()) {
+            if (!(node instanceof Sequence list)
+                    || change.index < 0
+                    || change.index >= list.items().size()) {
                 return node;
             }
             var items = new ArrayList<>(list.items());

@@ -318,6 +318,9 @@ final class OnCallReader {
                                                                 team.label(),
                                                                 team.values().getFirst()))
                                                 .orElse(Labels.EMPTY)));
+        notices.filter(_ -> !reporting.changes() && !reporting.problems())
+                .ifPresent(fields ->
+                        fields.withoutEffect("changes and problems are both off", "labels"));
         notices.ifPresent(fields -> fields.done("notices"));
         return reporting;
     }

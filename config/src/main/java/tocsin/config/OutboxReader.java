@@ -98,7 +98,16 @@ final class OutboxReader {
                 receivers.problem(name, "undefined receiver \"" + name + "\" used in outbox");
             }
             undefined(terms, names).forEach(problem -> receivers.problem(name, problem));
+            receivers
+                    .fields(name)
+                    .ifPresent(policy -> checkFallback(name, terms.fallback(), policy));
         });
+    }
+
+    private static void checkFallback(String name, Optional<Fallback> fallback, Fields policy) {
+        if (fallback.filter(to -> to.receiver().equals(name)).isPresent()) {
+            policy.withoutEffect("a receiver cannot be its own fallback", "fallback");
+        }
     }
 
     private static List<String> undefined(Terms terms, Set<String> names) {
@@ -192,6 +201,9 @@ final class OutboxReader {
             above = 0;
         }
         var digest = new Digest((int) above, fields.duration("after").orElse(DIGEST_AFTER));
+        if (above == 0) {
+            fields.withoutEffect("digests are off unless this section sets above", "after");
+        }
         fields.done("digest");
         return digest;
     }
@@ -236,6 +248,7 @@ final class OutboxReader {
         fallback.filter(to -> !names.contains(to.receiver()))
                 .ifPresent(
                         to -> fields.problem("fallback", undefined(to.receiver(), "as fallback")));
+        checkFallback(name, fallback, fields);
         Optional<List<Escalation>> escalations =
                 fields.has("escalations")
                         ? Optional.of(toReceivers(onCall.steps(name, fields)))

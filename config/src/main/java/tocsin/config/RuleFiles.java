@@ -38,7 +38,7 @@ public final class RuleFiles {
             List<String> globs, ExpressionSyntax syntax, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         for (Path file : find(globs, problems)) {
-            FileRead read = readOne(file, syntax, problems::recover);
+            FileRead read = readOne(file, syntax, problems::warn, problems::recover);
             read.problems().forEach(problems::add);
             groups.addAll(read.groups());
         }
@@ -94,19 +94,24 @@ public final class RuleFiles {
 
     /// Reads each file, and keeps their problems separate.
     public static List<FileRead> readEach(Set<Path> files, ExpressionSyntax syntax) {
-        return files.stream().map(file -> readOne(file, syntax, RuleFiles::log)).toList();
+        return files.stream()
+                .map(file -> readOne(file, syntax, RuleFiles::log, RuleFiles::log))
+                .toList();
     }
 
-    /// Reads one file, and logs its warnings.
+    /// Reads one file.
     ///
-    /// @param recovered receives the errors that did not prevent the reading, which are not logged
+    /// @param recovered receives the errors that did not prevent the reading
     public static FileRead readOne(
-            Path file, ExpressionSyntax syntax, Consumer<Problem> recovered) {
+            Path file,
+            ExpressionSyntax syntax,
+            Consumer<Problem> warnings,
+            Consumer<Problem> recovered) {
         var own = new Problems();
         String text = text(file, own);
         List<RuleGroupSpec> groups = own.isEmpty() ? parse(file, text, syntax, own) : List.of();
         Set<Problem> errors = Set.copyOf(own.recovered());
-        own.warnings().stream().filter(each -> !errors.contains(each)).forEach(RuleFiles::log);
+        own.warnings().stream().filter(each -> !errors.contains(each)).forEach(warnings);
         own.recovered().forEach(recovered);
         return new FileRead(file, text, groups, own.all());
     }

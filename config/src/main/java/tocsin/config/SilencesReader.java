@@ -73,6 +73,9 @@ final class SilencesReader {
         var notices =
                 new NoticeSettings(
                         fields.bool("created").orElse(false), within, Labels.of(labels), copied);
+        if (!notices.created() && within.isZero()) {
+            fields.withoutEffect("set created or expiring_within", "labels", "copy_labels");
+        }
         fields.done("silence notices");
         return notices;
     }

@@ -5,6 +5,7 @@ import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.ProblemsSection;
 import tocsin.config.internal.SourceTimeout;
+import tocsin.config.internal.Variables;
 import tocsin.http.Destinations;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
@@ -16,6 +17,7 @@ import tocsin.rules.RuleSettings.Operation;
 import tocsin.silence.SilenceSettings;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
@@ -182,9 +184,23 @@ public final class TocsinFile {
     /// @param sections receives the sections whose types are not API
     public static Read read(Path file, String text, Problems problems, Consumer<Object> sections) {
         return YamlReader.read(file.toString(), text, problems)
-                .map(top -> read(file, Fields.of(top, problems)))
+                .map(top -> read(file, Fields.of(withVariables(top, problems), problems)))
                 .map(found -> found.passOn(sections))
                 .orElse(Read.DEFAULTS);
+    }
+
+    private static YamlNode withVariables(YamlNode top, Problems problems) {
+        if (!(top instanceof YamlNode.Mapping sections)) {
+            return top;
+        }
+        Variables.warnOfUnexpanded(
+                sections.without("external_labels"), Variables.USE_A_FILE, problems);
+        return sections.find("external_labels")
+                .map(labels ->
+                        labels.mapScalars(
+                                label -> Variables.expandLabel(label, System.getenv(), problems)))
+                .map(labels -> sections.with("external_labels", labels))
+                .orElse(sections);
     }
 
     private static WithOnCall<Read> read(Path file, Fields top) {

@@ -53,6 +53,8 @@ public enum ProblemKind {
     TEAMS_OPEN(Level.WARNING, "teams"),
     TEAM_CONFIG_REJECTED(Level.WARNING, "teams"),
     SHADOW_RULES(Level.WARNING, "shadow/rules"),
+    CROSS_SITE_WRITE(Level.WARNING, "banner"),
+    CONFIG_WARNING(Level.WARNING, "banner"),
     CHECK_FAILED(Level.WARNING, "status");
 
     private final Level level;

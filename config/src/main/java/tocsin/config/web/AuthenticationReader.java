@@ -101,6 +101,9 @@ final class AuthenticationReader {
         if (oidc.sessionDuration().toMinutes() < 1) {
             fields.problem("session_duration", "must be at least 1m");
         }
+        if (oidc.roles().groups().isEmpty()) {
+            fields.withoutEffect("set group_roles", "groups_claim");
+        }
         fields.done("oidc");
         return oidc;
     }
@@ -160,6 +163,9 @@ final class AuthenticationReader {
         }
         if (proxy.groupsSeparator().isEmpty()) {
             fields.problem("groups_separator", "must not be empty");
+        }
+        if (proxy.roles().groups().isEmpty()) {
+            fields.withoutEffect("set group_roles", "groups_header", "groups_separator");
         }
         fields.done("trusted_proxy");
         return proxy;

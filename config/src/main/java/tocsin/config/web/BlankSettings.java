@@ -28,7 +28,7 @@ record BlankSettings(String file, Optional<YamlNode> top, Problems problems) {
                     "tls_server_config.client_allowed_sans",
                     "rate_limit");
 
-    void checkStart() {
+    void warn() {
         if (isBlankFile()) {
             problems.warn(new Problem(file, 0, "", "the file is empty, so anyone has full access"));
         }
@@ -64,14 +64,14 @@ record BlankSettings(String file, Optional<YamlNode> top, Problems problems) {
                             0,
                             "",
                             "no way to log in is left; to turn authentication off, write {} or"
-                                    + " restart"));
+                                    + " restart without a last valid copy"));
         } else {
             problems.add(
                     new Problem(
                             file,
                             find(setting).map(YamlNode::line).orElse(0),
                             setting,
-                            "is empty or missing, which would widen access (%s); give it a value, or restart"
+                            "is empty or missing, which would widen access (%s); give it a value, or restart without a last valid copy"
                                     .formatted(widening.effect())));
         }
     }

@@ -29,7 +29,7 @@ public record WebConfig(
         Authentication authentication,
         Map<String, Scope> scopes) {
     /// No TLS and no authentication.
-    static final WebConfig OPEN =
+    public static final WebConfig OPEN =
             new WebConfig(
                     Optional.empty(),
                     true,

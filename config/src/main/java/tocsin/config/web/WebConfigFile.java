@@ -1,5 +1,6 @@
 package tocsin.config.web;
 
+import tocsin.config.internal.Variables;
 import tocsin.config.web.WebConfig.ClientAuth;
 import tocsin.config.web.WebConfig.RateLimit;
 import tocsin.config.web.WebConfig.Tls;
@@ -80,7 +81,7 @@ public final class WebConfigFile {
     /// @throws BadFileException with one error on each line
     static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings)
             throws BadFileException {
-        return new WebConfigFile(file, true).read((blanks, _) -> blanks.checkStart(), warnings);
+        return new WebConfigFile(file, true).read((_, _) -> {}, warnings);
     }
 
     private static String text(Path file) throws BadFileException {
@@ -96,7 +97,9 @@ public final class WebConfigFile {
         Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
         WebConfig config = top.map(node -> config(node)).orElse(WebConfig.OPEN);
         if (problems.isEmpty()) {
-            check.accept(new BlankSettings(file.toString(), top, problems), config);
+            var blanks = new BlankSettings(file.toString(), top, problems);
+            blanks.warn();
+            check.accept(blanks, config);
         }
         if (!problems.isEmpty()) {
             throw new BadFileException(problems.report().strip());
@@ -106,11 +109,14 @@ public final class WebConfigFile {
     }
 
     private WebConfig config(YamlNode node) {
+        Variables.warnOfUnexpanded(node, Variables.USE_A_FILE, problems);
         Fields fields = Fields.of(node, problems);
         Optional<Tls> tls = fields.fields("tls_server_config").flatMap(this::tls);
         Optional<Fields> http = fields.fields("http_server_config");
         boolean http2 = http.flatMap(each -> each.bool("http2")).orElse(true);
         Map<String, String> headers = http.map(WebConfigFile::headers).orElse(Map.of());
+        http.filter(_ -> http2 && tls.isEmpty())
+                .ifPresent(each -> each.withoutEffect("HTTP/2 needs TLS", "http2"));
         http.ifPresent(each -> each.done("http_server_config"));
         Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
         Map<String, String> users = users(fields);
@@ -148,9 +154,15 @@ public final class WebConfigFile {
                         && !tls.clientAuthorities().isPresent()
                         && fields.text("client_auth_type", "").isEmpty();
         if (empty) {
+            fields.withoutEffect(
+                    "TLS is off without cert_file and key_file",
+                    fields.keys().toArray(String[]::new));
             return Optional.empty();
         }
         check(fields, tls);
+        if (protocols.equals(List.of("TLSv1.3"))) {
+            fields.withoutEffect("the suites of TLS 1.3 cannot be chosen", "cipher_suites");
+        }
         if (checkFiles) {
             checkReadable(fields, "cert", tls.certificate());
             checkReadable(fields, "key", tls.key());
@@ -219,6 +231,9 @@ public final class WebConfigFile {
         Duration interval = fields.parsed("interval", GoDuration::parse).orElse(Duration.ZERO);
         long burst = fields.integer("burst").orElse(1L);
         fields.done("rate_limit");
+        if (interval.isZero()) {
+            fields.withoutEffect("requests are not limited without interval", "burst");
+        }
         if (interval.isNegative()) {
             fields.problem("interval", "must not be negative");
         }

@@ -44,7 +44,10 @@ public final class Cidr {
 
     /// Whether the range contains an address. IPv4-mapped and NAT64 addresses count as IPv4.
     public boolean contains(InetAddress address) {
-        byte[] bytes = plain(address.getAddress());
+        return startsWithNetwork(plain(address.getAddress()));
+    }
+
+    private boolean startsWithNetwork(byte[] bytes) {
         if (bytes.length != network.length) {
             return false;
         }
@@ -56,6 +59,11 @@ public final class Cidr {
             }
         }
         return true;
+    }
+
+    /// Whether the range contains all addresses of another.
+    public boolean includes(Cidr other) {
+        return bits <= other.bits && startsWithNetwork(other.network);
     }
 
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};

@@ -209,13 +209,24 @@ public final class Fields {
     public void ignored(String key, String reason) {
         node(key)
                 .filter(_ -> !Set.of("", "false").contains(text(key, "")))
-                .ifPresent(at ->
-                        problems.warn(
-                                new Problems.Problem(
-                                        at.file(),
-                                        at.line(),
-                                        at.path(),
-                                        "has no effect: " + reason)));
+                .ifPresent(_ -> withoutEffect(reason, key));
+    }
+
+    /// Warns of each of these keys that has a value of any type.
+    public void withoutEffect(String reason, String... keys) {
+        for (String key : keys) {
+            node(key)
+                    .filter(Fields::hasValue)
+                    .ifPresent(at -> problems.warn(at, "has no effect: " + reason));
+        }
+    }
+
+    private static boolean hasValue(YamlNode node) {
+        return switch (node) {
+            case Scalar scalar -> !scalar.text().isEmpty();
+            case Sequence list -> !list.items().isEmpty();
+            case Mapping map -> !map.entries().isEmpty();
+        };
     }
 
     /// Reports every key that was not read. `what` names the section, such as `route`.

@@ -137,10 +137,18 @@ public final class TestFileReader {
             return Instant.ofEpochMilli(Math.round(seconds * 1000));
         }
         try {
-            return OffsetDateTime.parse(text).toInstant();
+            return OffsetDateTime.parse(
+                            text.strip()
+                                    .replaceFirst("(?<=^\\d{4}-\\d\\d-\\d\\d) +", "T")
+                                    .replace(" ", ""))
+                    .toInstant();
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "expected seconds since 1970 or RFC 3339, found \"" + text + "\"", e);
+                    "expected seconds since 1970 or RFC 3339 with its offset, such as 2027-03-28"
+                            + " 03:00:00+02:00, found \""
+                            + text
+                            + "\"",
+                    e);
         }
     }
 

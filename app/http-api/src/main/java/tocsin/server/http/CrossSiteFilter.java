@@ -1,5 +1,6 @@
 package tocsin.server.http;
 
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -9,6 +10,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 import java.util.Objects;
@@ -46,28 +48,62 @@ final class CrossSiteFilter extends Handler.Wrapper {
 
     private final String prefix;
     private final WebSecurity security;
+    private final OtherSites others;
 
-    CrossSiteFilter(String prefix, WebSecurity security, Handler inner) {
+    CrossSiteFilter(HttpSettings settings, WebSecurity security, Handler inner) {
         super(inner);
-        this.prefix = prefix;
+        this.prefix = settings.prefix();
+        this.others = settings.otherSites();
         this.security = security;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        String origin = Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.ORIGIN), "");
+        if (isChangeFromOtherSite(request)) {
+            if (!isOpenToOtherSites(request, path(request)) || !others.allow(origin)) {
+                security.countForbidden();
+                reject(path(request), response, callback);
+                return true;
+            }
+            others.wrote(origin);
+        }
+        return super.handle(
+                request,
+                others.areNamed() ? limitedTo(origin, request, response) : response,
+                callback);
+    }
+
+    private boolean isChangeFromOtherSite(Request request) {
         if (SAFE_METHODS.contains(request.getMethod())) {
-            return super.handle(request, response, callback);
+            return false;
         }
         String path = path(request);
-        if (!isCrossSite(request, path)
-                || QUERIES.contains(path)
-                || isOpenToAnyOrigin(request, path)
-                || isAlertSender(request, path)) {
-            return super.handle(request, response, callback);
-        }
-        security.countForbidden();
-        reject(path, response, callback);
-        return true;
+        return isCrossSite(request, path)
+                && !QUERIES.contains(path)
+                && !isAlertSender(request, path);
+    }
+
+    /// The APIs allow any origin in their responses. This narrows that for all routes at once.
+    private Response limitedTo(String origin, Request request, Response response) {
+        var headers =
+                new HttpFields.Mutable.Wrapper(response.getHeaders()) {
+                    @Override
+                    public @Nullable HttpField onAddField(HttpField field) {
+                        if (!field.is(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN.asString())) {
+                            return field;
+                        }
+                        return others.allow(origin)
+                                ? new HttpField(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
+                                : null;
+                    }
+                };
+        return new Response.Wrapper(request, response) {
+            @Override
+            public HttpFields.Mutable getHeaders() {
+                return headers;
+            }
+        };
     }
 
     private String path(Request request) {
@@ -116,9 +152,9 @@ final class CrossSiteFilter extends Handler.Wrapper {
         return parts.group().replaceFirst(parts.group(1).equals("https") ? ":443$" : ":80$", "");
     }
 
-    /// Alertmanager's API allows any origin, and dashboards rely on it. That acts for no user if
-    /// there is no login, and if the request needs a CORS preflight, which allows no credentials.
-    private boolean isOpenToAnyOrigin(Request request, String path) {
+    /// Dashboards use Alertmanager's API from their own origin. That acts for no user if there is
+    /// no login, and if the request needs a CORS preflight, which allows no credentials.
+    private boolean isOpenToOtherSites(Request request, String path) {
         return path.startsWith("/api/v2/")
                 && (request.getMethod().equals("DELETE") || hasType(request, "application/json"))
                 && !security.requiresAuthentication()

@@ -4,6 +4,7 @@ import tocsin.memory.MemoryBudget;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 
 /// The settings of the HTTP server.
@@ -18,11 +19,18 @@ public record HttpSettings(
         String prefix,
         int getConcurrency,
         Duration timeout,
-        MemoryBudget memory) {
+        MemoryBudget memory,
+        OtherSites otherSites) {
     /// Settings without a memory budget.
     public HttpSettings(
             List<InetSocketAddress> listen, String prefix, int getConcurrency, Duration timeout) {
-        this(listen, prefix, getConcurrency, timeout, MemoryBudget.unlimited());
+        this(
+                listen,
+                prefix,
+                getConcurrency,
+                timeout,
+                MemoryBudget.unlimited(),
+                new OtherSites(List.of(), InstantSource.system()));
     }
 
     /// Copies the addresses.
@@ -43,6 +51,11 @@ public record HttpSettings(
 
     /// Returns a copy with a memory budget.
     public HttpSettings withMemory(MemoryBudget budget) {
-        return new HttpSettings(listen, prefix, getConcurrency, timeout, budget);
+        return new HttpSettings(listen, prefix, getConcurrency, timeout, budget, otherSites);
+    }
+
+    /// Returns a copy that admits these sites.
+    public HttpSettings allowing(OtherSites sites) {
+        return new HttpSettings(listen, prefix, getConcurrency, timeout, memory, sites);
     }
 }

@@ -95,7 +95,7 @@ final class JettyFactory extends AbstractServerFactory {
 
         router.setHandler(application);
         var paths = new PathNormalizer(settings.prefix(), router);
-        var guarded = new CrossSiteFilter(settings.prefix(), security, security.guard(paths));
+        var guarded = new CrossSiteFilter(settings, security, security.guard(paths));
         var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
         server.setHandler(addGracefulHandler(new UnreadBodies(clients)));
         return server;

@@ -3,6 +3,9 @@ package tocsin.server.http;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
+import tocsin.files.internal.FileSnapshot;
+
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -49,6 +52,18 @@ public interface WebSecurity {
 
     /// Reports the label of the roles' scopes, if they have any, now and after each change.
     default void watchScopes(Consumer<String> watcher) {}
+
+    /// What a running member makes of its web configuration.
+    ///
+    /// @param inForce the file as it was last accepted; empty if a start could not use that
+    /// @param errors why the current file is rejected, one on each line
+    /// @param warnings those about the file in force, which have been logged
+    record Status(Optional<FileSnapshot> inForce, Optional<String> errors, List<String> warnings) {}
+
+    /// Looks for changes, as a request would. Blocks.
+    default Status status() {
+        return new Status(Optional.empty(), Optional.empty(), List.of());
+    }
 
     /// Also admits requests that have a token for their path.
     default void admit(RouteTokens tokens) {}

@@ -135,6 +135,23 @@ final class ClusterFlags {
                 timing());
     }
 
+    List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        // The Prometheus Operator makes a single pod its own peer.
+        String self = System.getenv().getOrDefault("HOSTNAME", "") + ".";
+        if (listen.isEmpty() && !peers.stream().allMatch(peer -> peer.startsWith(self))) {
+            warnings.add(
+                    "--cluster.peer has no effect: an empty --cluster.listen-address turns"
+                            + " clustering off, so each member notifies by itself");
+        }
+        if (allowClearText && !(tlsConfig.isEmpty() && secretFile.isEmpty())) {
+            warnings.add(
+                    "--cluster.allow-clear-text has no effect: a secret or certificates encrypt the"
+                            + " connections");
+        }
+        return warnings;
+    }
+
     private Options.MeshSecurity security() {
         if (!tlsConfig.isEmpty() && !secretFile.isEmpty()) {
             throw new IllegalArgumentException(

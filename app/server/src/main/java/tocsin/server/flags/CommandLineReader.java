@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -64,7 +65,7 @@ public final class CommandLineReader {
             if (flags.version) {
                 return new Request.Print(Version.text("tocsin"));
             }
-            return new Request.Serve(flags.options(texts(line)));
+            return new Request.Serve(flags.options(texts(line), overridden(parsed)));
         } catch (ParameterException e) {
             return new Request.Refuse(error(reason(e)));
         } catch (IllegalArgumentException e) {
@@ -87,6 +88,16 @@ public final class CommandLineReader {
                                 + "' cannot be repeated");
             }
         }
+    }
+
+    private static List<String> overridden(CommandLine.ParseResult parsed) {
+        return parsed.matchedOptions().stream()
+                .distinct()
+                .filter(flag -> !flag.isMultiValue() && Set.copyOf(flag.typedValues()).size() > 1)
+                .map(flag ->
+                        flag.longestName()
+                                + " is given more than once, and only its last value has an effect")
+                .toList();
     }
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])i?B");

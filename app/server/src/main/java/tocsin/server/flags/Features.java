@@ -3,8 +3,10 @@ package tocsin.server.flags;
 import tocsin.labels.MatcherParser;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The values of `--enable-feature`. Upstream features without a meaning here are accepted too, so
 /// that existing command lines work.
@@ -60,10 +62,12 @@ final class Features {
 
     private Features() {}
 
-    /// Parses a comma-separated list.
+    /// Parses comma-separated lists.
     ///
     /// @throws IllegalArgumentException if a name is unknown or unsupported
-    static Set<String> read(String list) {
+    static Set<String> read(List<String> lists) {
+        String list =
+                lists.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(","));
         if (list.isEmpty()) {
             return Set.of();
         }

@@ -1,6 +1,7 @@
 package tocsin.server.flags;
 
 import tocsin.alertmanagers.Alertmanagers;
+import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryUse;
 import tocsin.server.log.LogFormat;
@@ -28,6 +29,7 @@ import java.util.SequencedMap;
 /// @param alertmanagers the queue limits for external Alertmanagers
 /// @param matchers the syntax of matchers and label names
 /// @param flags all values as text, by flag name without dashes
+/// @param warnings about flags that have no effect
 public record Options(
         Path configFile,
         Optional<Path> tocsinConfig,
@@ -48,7 +50,8 @@ public record Options(
         Shadow shadow,
         Log log,
         MatcherParser.Mode matchers,
-        SequencedMap<String, String> flags) {
+        SequencedMap<String, String> flags,
+        List<String> warnings) {
 
     /// Rule flags, which override `tocsin.yml`.
     public record Alerting(
@@ -91,6 +94,7 @@ public record Options(
     /// @param timeout the request timeout; zero for none
     /// @param adminApi whether the TSDB admin API is enabled
     /// @param otlpReceiver whether OTLP ingestion is enabled
+    /// @param corsOrigins the other sites that may use the APIs; empty for all
     public record Web(
             List<HostPort> listen,
             Optional<String> externalUrl,
@@ -101,7 +105,8 @@ public record Options(
             boolean adminApi,
             boolean otlpReceiver,
             boolean configApi,
-            Optional<HostPort> probeListen) {}
+            Optional<HostPort> probeListen,
+            List<Matcher> corsOrigins) {}
 
     /// Cluster settings.
     ///

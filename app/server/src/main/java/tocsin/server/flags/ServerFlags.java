@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// The flags of the server: Alertmanager's, unchanged, and Tocsin's own. Filled in by picocli, then
 /// turned into `Options`. The name of a mixin is its heading in the help.
@@ -83,7 +84,7 @@ public class ServerFlags {
             names = "--enable-feature",
             paramLabel = "LIST",
             description = {
-                "Features, separated by commas.",
+                "Features, separated by commas. May be repeated.",
                 "Alerts: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics,"
                         + " classic-mode, utf8-strict-mode, event-recorder.",
                 "PromQL: promql-experimental-functions, promql-extended-range-selectors,"
@@ -94,7 +95,7 @@ public class ServerFlags {
                     + " promql-duration-expr (always on), and Prometheus's features for its storage"
                     + " engine, scraping and UI."
             })
-    String features = "";
+    List<String> features = new ArrayList<>();
 
     @Option(
             names = "--auto-gomemlimit.ratio",
@@ -163,8 +164,9 @@ public class ServerFlags {
     /// Validates the flags.
     ///
     /// @param texts their values as text, for display
+    /// @param overridden warnings about repeated flags
     /// @throws IllegalArgumentException if a value is invalid
-    Options options(SequencedMap<String, String> texts) {
+    Options options(SequencedMap<String, String> texts, List<String> overridden) {
         if (configFile.isEmpty()) {
             throw new IllegalArgumentException("tocsin: Options.ConfigFile is required");
         }
@@ -193,7 +195,10 @@ public class ServerFlags {
                         choice("log.level", logLevel, LogLevel.class),
                         choice("log.format", logFormat, LogFormat.class)),
                 Features.matchers(Features.read(features)),
-                texts);
+                texts,
+                Stream.of(overridden.stream(), web.warnings(), cluster.warnings().stream())
+                        .flatMap(each -> each)
+                        .toList());
     }
 
     private MemberSettings.Query query() {

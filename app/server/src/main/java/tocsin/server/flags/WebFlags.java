@@ -2,6 +2,8 @@ package tocsin.server.flags;
 
 import picocli.CommandLine.Option;
 
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Flags of the HTTP server.
 final class WebFlags {
@@ -43,6 +46,14 @@ final class WebFlags {
             paramLabel = "PATH",
             description = "Prefix of all routes (default: the path of --web.external-url).")
     String routePrefix = "";
+
+    @Option(
+            names = "--web.cors.origin",
+            paramLabel = "REGEX",
+            description =
+                    "Other sites whose pages may use the APIs, such as https://grafana.example;"
+                            + " empty for none (default: all). May be repeated.")
+    List<String> corsOrigins = new ArrayList<>();
 
     @Option(
             names = "--web.get-concurrency",
@@ -100,7 +111,31 @@ final class WebFlags {
                 adminApi,
                 otlpReceiver,
                 configApi,
-                text(probeListen).map(HostPort::parse));
+                text(probeListen).map(HostPort::parse),
+                corsOrigins.stream().map(WebFlags::origins).toList());
+    }
+
+    private static Matcher origins(String regex) {
+        try {
+            return Matcher.promql(MatchType.MATCHES, "origin", regex);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "--web.cors.origin: expected a regular expression, such as"
+                            + " https://.*[.]example[.]org: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /// Warns of a host without a scheme, a URL with a path, a list, and a shell's wildcard.
+    Stream<String> warnings() {
+        return corsOrigins.stream()
+                .filter(regex -> regex.matches("[\\w.:-]+|https?://([\\w.:\\\\-]+[/,]|\\*).*"))
+                .map(regex ->
+                        "--web.cors.origin="
+                                + regex
+                                + " matches no site: expected a regular expression for a scheme and"
+                                + " a host, such as https://(grafana|karma).example");
     }
 
     /// Java inherits a socket only as standard input, where the launcher moves it.

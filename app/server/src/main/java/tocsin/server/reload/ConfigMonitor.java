@@ -1,69 +1,116 @@
 package tocsin.server.reload;
 
-import tocsin.config.web.LoadedWebConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.files.internal.FileSnapshot;
+import tocsin.labels.Scope;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.server.files.Verdict;
 import tocsin.server.flags.Options;
+import tocsin.server.http.WebSecurity;
 
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
-/// With `--config.keep-last-valid`, reports a problem while a restart would need a saved copy. It
-/// also saves the web configuration, which no reload reads.
+/// Lists the errors and warnings of flags and files as problems. With `--config.keep-last-valid`,
+/// errors raise an alert, and it saves the web configuration that is in force.
 public final class ConfigMonitor implements Detector {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigMonitor.class);
+
+    /// The warnings that are listed for the server, and for each team. The log has all.
+    private static final int MAX_LISTED = 50;
+
     private final InvalidConfig invalid = new InvalidConfig();
     private final Options options;
     private final SavedSnapshot savedWeb;
     private final Reloader reloader;
+    private final ConfigWarnings warnings;
+    private final WebSecurity security;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    private String savedWebVersion = "";
+    private Optional<FileSnapshot> lastSaved = Optional.empty();
+    private Optional<String> lastErrors = Optional.empty();
 
-    public ConfigMonitor(Options options, Reloader reloader) {
+    public ConfigMonitor(
+            Options options, Reloader reloader, ConfigWarnings warnings, WebSecurity security) {
         this.options = options;
         this.savedWeb = SavedSnapshot.ofWebConfiguration(options);
         this.reloader = reloader;
+        this.warnings = warnings;
+        this.security = security;
     }
 
     /// Call it once the start has succeeded, and the reloader knows the errors of the current
     /// files.
     public void start() {
         savedWeb.deleteIfDisabled();
-        var _ = errors();
+        save(security.status());
         started.complete(null);
     }
 
     @Override
     public List<Problem> find(Instant now) throws InterruptedException, ExecutionException {
         started.get();
-        return invalid.check(now, errors()).stream().toList();
-    }
-
-    private Optional<String> errors() {
-        if (!options.keepLastValid()) {
-            return Optional.empty();
-        }
-        Optional<String> ofWeb = options.web().configFile().flatMap(this::saveIfValid);
-        return reloader.errors().or(() -> ofWeb);
-    }
-
-    /// Returns the errors that a start would find.
-    private Optional<String> saveIfValid(Path file) {
-        String version = WatchedFiles.version(file);
-        if (!version.equals(savedWebVersion)) {
-            var files = new FileSnapshot();
-            try {
-                files.call(() -> LoadedWebConfig.load(file));
-            } catch (IllegalArgumentException e) {
-                return Optional.of(String.valueOf(e.getMessage()));
+        WebSecurity.Status web = security.status();
+        save(web);
+        var found = new ArrayList<Problem>();
+        invalid.check(now, reloader.errors().or(web::errors).filter(_ -> options.keepLastValid()))
+                .ifPresent(found::add);
+        web.errors()
+                .ifPresent(errors ->
+                        found.add(
+                                Problem.quiet(
+                                        ProblemKind.RELOAD_FAILED,
+                                        "The web configuration is invalid",
+                                        "Correct "
+                                                + LoadRecorder.errors(errors, Set.of())
+                                                + " before the next restart.")));
+        var listed = new HashMap<Optional<Scope>, Integer>();
+        for (Verdict.Warning warning :
+                Stream.concat(
+                                web.warnings().stream().map(this::forViewers),
+                                warnings.current().stream())
+                        .toList()) {
+            if (listed.merge(warning.team(), 1, Integer::sum) <= MAX_LISTED) {
+                found.add(
+                        Problem.quiet(
+                                        ProblemKind.CONFIG_WARNING,
+                                        warning.text(),
+                                        "Correct or remove the setting.")
+                                .ownedBy(warning.team()));
             }
-            savedWeb.replace(files);
-            savedWebVersion = version;
         }
-        return Optional.empty();
+        return found;
+    }
+
+    /// A viewer must not learn which token is easy to guess.
+    private Verdict.Warning forViewers(String ofWeb) {
+        return new Verdict.Warning(
+                security.requiresAuthentication()
+                        ? "The web configuration has a likely mistake: "
+                                + LoadRecorder.errors(ofWeb, Set.of())
+                        : ofWeb);
+    }
+
+    private void save(WebSecurity.Status web) {
+        if (web.inForce().isEmpty() && !web.errors().equals(lastErrors)) {
+            LOG.atError()
+                    .addKeyValue("err", web.errors().orElse(""))
+                    .log("A start would fail with this web configuration");
+        }
+        lastErrors = web.errors();
+        if (!web.inForce().equals(lastSaved)) {
+            web.inForce().ifPresent(savedWeb::replace);
+            lastSaved = web.inForce();
+        }
     }
 }

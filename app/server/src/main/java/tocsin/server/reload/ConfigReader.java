@@ -26,6 +26,7 @@ import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.files.TeamFiles;
+import tocsin.server.files.UnmatchedPattern;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.StartException;
@@ -67,6 +68,8 @@ public final class ConfigReader {
 
     private volatile Optional<Rosters> rosters = Optional.empty();
 
+    private volatile Optional<ServerFiles> lastRead = Optional.empty();
+    private volatile Optional<ServerFiles> inForce = Optional.empty();
     private volatile String versionRead = "";
 
     private volatile List<String> ruleGlobsRead = List.of();
@@ -160,7 +163,13 @@ public final class ConfigReader {
                                 () -> rules(globs, tocsin, problems),
                                 problems)
                         .orElseThrow(() -> new StartException(problems.report().strip()));
-        files.warnings().forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
+        files.unmatched().stream()
+                .filter(UnmatchedPattern::isSpare)
+                .forEach(each ->
+                        LOG.atInfo()
+                                .addKeyValue("pattern", each.pattern())
+                                .log("No file matches yet"));
+        lastRead = Optional.of(files);
 
         metrics.quarantined(ruleFiles.alarming());
         LOG.atInfo()
@@ -210,6 +219,7 @@ public final class ConfigReader {
     public void accepted(Configuration loaded) {
         network.use(loaded.own().outgoing().destinations());
         metrics.loaded(Instant.now(), loaded.hash());
+        inForce = lastRead;
         refused = Optional.empty();
     }
 
@@ -262,6 +272,11 @@ public final class ConfigReader {
     public void refuse() {
         refused = Optional.of(Instant.now());
         metrics.refused();
+    }
+
+    /// The files of the configuration that was last accepted.
+    ServerFiles inForce() {
+        return inForce.orElseThrow();
     }
 
     /// When the last reload failed; empty if it succeeded.

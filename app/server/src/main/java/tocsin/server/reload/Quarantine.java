@@ -53,7 +53,7 @@ final class Quarantine {
         var bad = new ArrayList<Quarantined>();
         for (Path file : RuleFiles.find(globs, problems)) {
             var recovered = new ArrayList<Problem>();
-            FileRead read = RuleFiles.readOne(file, syntax, recovered::add);
+            FileRead read = RuleFiles.readOne(file, syntax, problems::warn, recovered::add);
             if (read.problems().isEmpty()) {
                 List<RuleGroupSpec> kept =
                         recovered.isEmpty() ? List.of() : skippedGroups(read, syntax);

@@ -36,6 +36,7 @@ public final class Reloader implements ControlPages.Reloading {
             AlertmanagersPart alertmanagers,
             ShadowRulesPart shadowRules,
             SelfScraping scraping,
+            ConfigWarnings warnings,
             Consumer<Configuration> rollbackWarnings) {}
 
     public Reloader(
@@ -116,6 +117,7 @@ public final class Reloader implements ControlPages.Reloading {
         followers.scraping().every(read.own().selfScrape());
         followers.shadowRules().use(following);
         member.apply(read, storages);
+        followers.warnings().loaded();
         followers.rollbackWarnings().accept(member.config().current());
     }
 

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.web.WebConfig;
+import tocsin.config.web.WebConfigFile;
 import tocsin.files.internal.FileSnapshot;
 import tocsin.server.flags.Options;
 import tocsin.server.member.environment.StartException;
@@ -66,6 +68,30 @@ public final class SavedSnapshot {
                         .log("Starting with the last valid configuration failed too");
                 throw failure;
             }
+        }
+    }
+
+    /// Judges a web configuration as a change of the saved one, so that a restart accepts nothing
+    /// that a running member rejects.
+    public void checkWebChange(Path webConfig) throws StartException {
+        Optional<WebConfig> previous =
+                read().flatMap(saved -> saved.call(() -> parseWeb(webConfig)));
+        try {
+            if (previous.isPresent() && !FileSnapshot.supplies(webConfig)) {
+                var _ =
+                        new FileSnapshot()
+                                .call(() -> WebConfigFile.reload(webConfig, previous.get()));
+            }
+        } catch (WebConfigFile.BadFileException e) {
+            throw new StartException(e.getMessage() + " (the last valid copy is " + file + ")", e);
+        }
+    }
+
+    private static Optional<WebConfig> parseWeb(Path webConfig) {
+        try {
+            return Optional.of(WebConfigFile.reload(webConfig, WebConfig.OPEN));
+        } catch (WebConfigFile.BadFileException _) {
+            return Optional.empty(); // a newer version may have written it
         }
     }
 

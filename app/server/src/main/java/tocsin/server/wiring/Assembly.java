@@ -30,6 +30,7 @@ import tocsin.server.http.ControlPages;
 import tocsin.server.http.DurabilityCheck;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.OtherSites;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.kubernetes.DirectoryWatch;
 import tocsin.server.lifecycle.Lifecycle;
@@ -47,6 +48,7 @@ import tocsin.server.metrics.TeamMetrics;
 import tocsin.server.reload.ClusterFiles;
 import tocsin.server.reload.ConfigMonitor;
 import tocsin.server.reload.ConfigReader;
+import tocsin.server.reload.ConfigWarnings;
 import tocsin.server.reload.LoadRecorder;
 import tocsin.server.reload.LoadedFiles;
 import tocsin.server.reload.Reloader;
@@ -121,7 +123,11 @@ public final class Assembly {
         reader.accepted(first);
 
         var config = new ActiveConfiguration(first, settings, InstantSource.system());
-        security.watchScopes(config::rolesHaveScopes);
+        var warnings = new ConfigWarnings(options, reader, config);
+        security.watchScopes(label -> {
+            config.rolesHaveScopes(label);
+            warnings.rolesHaveScopes(label);
+        });
         lifecycle.opened("kubernetes", DirectoryWatch.open(options.kubernetes(), config.teams()));
 
         // What the member sends to is opened before it, so that it is closed after it.
@@ -144,6 +150,7 @@ public final class Assembly {
                 new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
         Member member = Member.open(settings, environment, config);
 
+        warnings.loaded();
         Rosters rosters = member.pipeline().onCallHost().rosters();
         reader.use(rosters);
         security.admit(new OnCallTokens(member.onCall().heartbeats(), rosters));
@@ -179,6 +186,7 @@ public final class Assembly {
                                 alertmanagers,
                                 shadowRules,
                                 scraping,
+                                warnings,
                                 loaded ->
                                         new RollbackWarnings(settings.directory())
                                                 .write(loaded, options.configFile())),
@@ -208,7 +216,9 @@ public final class Assembly {
                         Instant.now());
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(member.mesh()::diskError));
-        HttpSettings web = WebSetup.settings(options.web()).withMemory(budget);
+        var otherSites = new OtherSites(options.web().corsOrigins(), InstantSource.system());
+        otherSites.warnIfOpen(security);
+        HttpSettings web = WebSetup.settings(options.web()).withMemory(budget).allowing(otherSites);
         List<Object> pages =
                 routes.pages(
                         external,
@@ -227,7 +237,7 @@ public final class Assembly {
         var instance = new HostPort(Networks.hostName(), http.addresses().getFirst().getPort());
         scraping.start(
                 new SelfScrape(registry, "tocsin", instance.toString()), first.own().selfScrape());
-        var configMonitor = new ConfigMonitor(options, reloader);
+        var configMonitor = new ConfigMonitor(options, reloader, warnings, security);
         var problems =
                 new ProcessProblems(
                         reader,
@@ -237,7 +247,8 @@ public final class Assembly {
                                 options.isOpenToOthers()
                                         && config.scopes().enabled()
                                         && !security.requiresAuthentication());
-        member.start(served, shadowRules::rulesLoaded, List.of(configMonitor, problems));
+        member.start(
+                served, shadowRules::rulesLoaded, List.of(configMonitor, problems, otherSites));
         reloader.started(files);
         if (isFromCopy) {
             // Metrics, the status page and explanations then report the current files' errors.

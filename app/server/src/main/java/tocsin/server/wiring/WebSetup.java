@@ -21,6 +21,7 @@ import tocsin.server.http.security.ProbeServer;
 import tocsin.server.http.security.SecurityEnvironment;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.StartException;
+import tocsin.server.reload.SavedSnapshot;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ final class WebSetup {
         if (options.web().configFile().isEmpty()) {
             return WebSecurity.open(externalUrl(options, false));
         }
+        SavedSnapshot.ofWebConfiguration(options).checkWebChange(options.web().configFile().get());
         try {
             var environment =
                     new SecurityEnvironment(

@@ -3,6 +3,8 @@ package tocsin.server.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.server.flags.CommandLineReader.Request;
 
@@ -217,5 +219,38 @@ class CommandLineReaderTest {
         assertThat(refused("explian", "DiskFull", "--at=1h")).endsWith("Did you mean 'explain'?");
         assertThat(refused("dmeo")).endsWith("Did you mean 'demo'?");
         assertThat(refused("--config-file=a.yml")).endsWith("Did you mean '--config.file'?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+--cluster.listen-address= --cluster.peer=a:9094 | turns clustering off
+--cluster.allow-clear-text --cluster.secret-file=a | has no effect
+--ha-tracker.replica-label=a --ha-tracker.replica-label=b | replica-label is given more than once
+--web.cors.origin=grafana.example | matches no site
+--web.cors.origin=https://grafana.example/ | matches no site
+--web.cors.origin=https://*.example | matches no site
+--web.cors.origin=https://a.example,https://b.example | matches no site
+""")
+    void aFlagWithoutEffectGetsAWarning(String flags, String warning) {
+        var request = (CommandLineReader.Request.Serve) CommandLineReader.read(flags.split(" "));
+        assertThat(request.options().warnings()).singleElement().asString().contains(warning);
+    }
+
+    @Test
+    void featuresAddUpAndAnEqualValueCancelsNothing() {
+        var request =
+                (CommandLineReader.Request.Serve)
+                        CommandLineReader.read(
+                                "--enable-feature=classic-mode",
+                                "--enable-feature=",
+                                "--enable-feature=event-recorder",
+                                "--data.retention=5d",
+                                "--data.retention=120h");
+        assertThat(request.options().query().features())
+                .containsExactlyInAnyOrder("classic-mode", "event-recorder");
+        assertThat(request.options().warnings()).isEmpty();
     }
 }

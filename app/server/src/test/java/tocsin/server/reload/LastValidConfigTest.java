@@ -17,6 +17,10 @@ import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -146,5 +150,37 @@ class LastValidConfigTest {
         site.configure("");
         site.stop(start("--log.level=info"));
         assertThat(root.resolve("data/last-valid-config")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"basic_auth_users: {},true", "basic_auth_users: {},false", "'',true"})
+    void aRestartAcceptsNoWebConfigurationThatAReloadRejects(String blank, boolean whileRunning)
+            throws Exception {
+        write("web.yml", "bearer_tokens: {a: {token: 0123456789abcdef0123456789abcdef}}");
+        Endpoint before = start(KEEP);
+        if (whileRunning) {
+            write("web.yml", blank);
+            var problems =
+                    HttpRequest.newBuilder(URI.create(before.url() + "/api/tocsin/v1/problems"))
+                            .header("Authorization", "Bearer 0123456789abcdef0123456789abcdef")
+                            .build();
+            try (var client = HttpClient.newHttpClient()) {
+                eventually(() ->
+                        assertThat(
+                                        client.send(problems, HttpResponse.BodyHandlers.ofString())
+                                                .body())
+                                .contains("The web configuration is invalid"));
+            }
+        }
+        site.stop(before);
+        write("web.yml", blank);
+
+        Endpoint after = start(KEEP);
+        assertThatThrownBy(() -> after.get("/api/v2/alerts")).hasMessageContaining("401");
+        eventually(() -> assertThat(site.pages()).contains("TocsinConfigInvalid firing"));
+
+        site.stop(after);
+        write("web.yml", "{}");
+        assertThat(start(KEEP).json("/api/v2/silences")).isEmpty();
     }
 }

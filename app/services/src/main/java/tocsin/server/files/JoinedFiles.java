@@ -1,6 +1,5 @@
 package tocsin.server.files;
 
-import tocsin.config.RuleFiles;
 import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.DeadEnd;
@@ -14,7 +13,6 @@ import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
-import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -29,8 +27,7 @@ public record JoinedFiles(
         ServerFiles server,
         PipelineConfig pipeline,
         OnCallConfig onCall,
-        List<RuleGroupSpec> teamRules,
-        List<String> teamWarnings) {
+        TeamConfigs.InForce teams) {
     private record Accepted(List<TeamDocument> documents) implements TeamSource {
         @Override
         public Optional<Path> lastValidFolder() {
@@ -50,12 +47,12 @@ public record JoinedFiles(
                         syntax,
                         InstantSource.system());
         var accepted = new ArrayList<TeamDocument>();
-        var warnings = new ArrayList<String>();
+
         var errors = new ArrayList<String>();
         teams.add(new Accepted(accepted));
         for (TeamDocument document : files.teamFiles()) {
             CompiledDocument compiled = teams.compile(document);
-            warnings.addAll(compiled.recovered());
+
             teams.check(compiled).ifPresentOrElse(errors::add, () -> accepted.add(document));
         }
         if (!errors.isEmpty()) {
@@ -69,31 +66,29 @@ public record JoinedFiles(
                         onCall.problems(),
                         Optional.of(own.scopes()).filter(Scopes::enabled).map(Scopes::label));
         return new JoinedFiles(
-                files,
-                pipeline.with(onCall.addTeamPolicies(pipeline.outbox())),
-                onCall,
-                added.groups(),
-                warnings);
+                files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
     }
 
     /// The groups of the server and of its teams.
     public List<RuleGroupSpec> rules() {
-        return Stream.concat(server.rules().stream(), teamRules.stream()).toList();
+        return Stream.concat(server.rules().stream(), teams.groups().stream()).toList();
     }
 
-    /// A warning for each pattern that matches nothing, as one does that is meant for another
-    /// machine.
-    public List<String> unmatchedPatterns(List<String> ruleFlags) {
-        return Stream.concat(
-                        server.own().ruleGlobs(ruleFlags).stream(),
-                        TeamFiles.patterns(settings().scopes()))
-                .filter(glob -> RuleFiles.find(List.of(glob), new Problems()).isEmpty())
-                .map(glob -> "no file matches " + glob)
+    /// All that a member would warn of. No files will appear later, so a pattern that waits for
+    /// them counts too.
+    public List<String> warnings() {
+        return Stream.of(
+                        Verdict.of(server, teams, pipeline).stream().map(Verdict.Warning::text),
+                        deadEnds().stream().map(DeadEnd::text),
+                        server.unmatched().stream()
+                                .filter(UnmatchedPattern::isSpare)
+                                .map(UnmatchedPattern::text))
+                .flatMap(texts -> texts)
                 .toList();
     }
 
     /// What is meant to notify somebody and cannot.
-    public List<DeadEnd> deadEnds() {
+    private List<DeadEnd> deadEnds() {
         return ConfiguredReach.deadEnds(
                 pipeline.route(),
                 ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall));

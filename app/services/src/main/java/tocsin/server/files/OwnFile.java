@@ -4,6 +4,8 @@ import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlNode;
+import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -29,5 +31,37 @@ public record OwnFile(
     /// The patterns of the server's rule files, beginning with those of its flags.
     public List<String> ruleGlobs(List<String> flags) {
         return Stream.concat(flags.stream(), settings.ruleFiles().stream()).toList();
+    }
+
+    /// A message about a key such as `storage.groups[0]`, with its file and line.
+    public String describe(String key, String message) {
+        return new Problems.Problem(
+                        path.map(Path::toString).orElse("tocsin.yml"), line(key), key, message)
+                .toString();
+    }
+
+    /// Whether the file has such a key.
+    public boolean sets(String key) {
+        return line(key) > 0;
+    }
+
+    private int line(String key) {
+        return YamlReader.read("", text, new Problems()).map(top -> line(top, key)).orElse(0);
+    }
+
+    private static int line(YamlNode node, String key) {
+        Stream<YamlNode> children =
+                switch (node) {
+                    case YamlNode.Scalar _ -> Stream.empty();
+                    case YamlNode.Sequence list -> list.items().stream();
+                    case YamlNode.Mapping mapping ->
+                            mapping.entries().values().stream().map(YamlNode.Entry::value);
+                };
+        return node.path().equals(key)
+                ? node.line()
+                : children.filter(child -> key.startsWith(child.path()))
+                        .mapToInt(child -> line(child, key))
+                        .max()
+                        .orElse(0);
     }
 }

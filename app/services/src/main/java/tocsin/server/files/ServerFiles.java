@@ -16,18 +16,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A server's files, each valid and all consistent with each other. Those of teams are not parsed
 /// yet, because their errors do not prevent a start.
 ///
-/// @param warnings likely mistakes
+/// @param warnings the likely mistakes that do not depend on teams; [Verdict] has all
+/// @param unmatched the patterns that match no file
 public record ServerFiles(
         AlertmanagerFile.Read routing,
         OwnFile own,
         List<RuleGroupSpec> rules,
         List<TeamDocument> teamFiles,
         List<PerSource> perSource,
-        List<String> warnings) {
+        List<String> warnings,
+        List<UnmatchedPattern> unmatched) {
     /// Reads `alertmanager.yml`, and checks it and the rules against `tocsin.yml`. Empty if there
     /// are problems.
     ///
@@ -62,7 +65,19 @@ public record ServerFiles(
         var warnings = new ArrayList<>(routing.get().warnings());
         problems.warnings().stream().skip(known).forEach(each -> warnings.add(each.toString()));
         return Optional.of(
-                new ServerFiles(routing.get(), own, rules, ofTeams, perSource, warnings));
+                new ServerFiles(
+                        routing.get(),
+                        own,
+                        rules,
+                        ofTeams,
+                        perSource,
+                        warnings,
+                        UnmatchedPattern.among(
+                                Stream.concat(
+                                                ruleGlobs.stream(),
+                                                TeamFiles.patterns(tocsin.scopes()))
+                                        .toList(),
+                                routing.get().templates())));
     }
 
     private static Set<String> names(AlertmanagerFile.Read read) {

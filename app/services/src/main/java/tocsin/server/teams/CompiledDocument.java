@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 
 import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
+import tocsin.config.internal.RuleVariables;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.WithOnCall;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 ///
 /// @param errors one line for each; empty if it is valid
 /// @param recovered the errors of the YAML documents that were skipped
+/// @param warnings these, and other likely mistakes
 /// @param bytes the size of its text
 public record CompiledDocument(
         TeamDocument document,
@@ -32,6 +34,7 @@ public record CompiledDocument(
         OnCallConfig onCall,
         String errors,
         List<String> recovered,
+        List<String> warnings,
         long bytes) {
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
 
@@ -59,6 +62,12 @@ public record CompiledDocument(
                             routing.onCall(),
                             "",
                             problems.recovered().stream().map(String::valueOf).toList(),
+                            Stream.concat(
+                                            problems.warnings().stream().map(String::valueOf),
+                                            RuleVariables.unexpanded(groups)
+                                                    .map(text -> document.id() + ": " + text)
+                                                    .stream())
+                                    .toList(),
                             document.bytes())
                     : invalid(document, problems.report().strip());
         } catch (RejectedExecutionException e) {
@@ -68,7 +77,14 @@ public record CompiledDocument(
 
     private static CompiledDocument invalid(TeamDocument document, String errors) {
         return new CompiledDocument(
-                document, List.of(), Optional.empty(), OnCallConfig.NONE, errors, List.of(), 0);
+                document,
+                List.of(),
+                Optional.empty(),
+                OnCallConfig.NONE,
+                errors,
+                List.of(),
+                List.of(),
+                0);
     }
 
     private static List<RuleGroupSpec> groups(

@@ -9,7 +9,6 @@ import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
 import tocsin.config.Storages;
-import tocsin.config.internal.RuleVariables;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Scope;
@@ -340,26 +339,10 @@ public final class TeamConfigs {
             if (previous == null || !previous.document().equals(document)) {
                 files.ifPresent(kept -> kept.write(document.id(), document.text()));
             }
-            warn(compiled);
+
         } else {
             reject(document, source.describe(document, reason));
         }
-    }
-
-    /// Rejecting the document would stop its other rules.
-    private static void warn(CompiledDocument compiled) {
-        for (String error : compiled.recovered()) {
-            LOG.atWarn()
-                    .addKeyValue("document", compiled.document().id())
-                    .addKeyValue("err", error)
-                    .log("Part of a team's rule file is skipped");
-        }
-        RuleVariables.unexpanded(compiled.groups())
-                .ifPresent(warning ->
-                        LOG.atWarn()
-                                .addKeyValue("document", compiled.document().id())
-                                .addKeyValue("warning", warning)
-                                .log("A team's rule has a variable that stays as text"));
     }
 
     private Optional<String> objection(CompiledDocument document, boolean limited) {

@@ -27,6 +27,11 @@ public record FileSnapshot(Map<String, byte[]> contents, Map<String, List<String
         this(new TreeMap<>(), new TreeMap<>());
     }
 
+    /// The snapshot through which this thread reads, or else a new one.
+    public static FileSnapshot currentOrEmpty() {
+        return CURRENT.orElse(new FileSnapshot());
+    }
+
     /// Runs a load that reads through this snapshot.
     public <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> load) throws X {
         return ScopedValue.where(CURRENT, this).call(load);

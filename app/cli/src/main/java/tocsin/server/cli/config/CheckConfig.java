@@ -9,13 +9,16 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.Scopes;
 import tocsin.config.web.LoadedWebConfig;
+import tocsin.config.web.WebConfig;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.files.JoinedFiles;
+import tocsin.server.files.Verdict;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -37,9 +40,23 @@ import java.util.stream.Stream;
 @Command(name = "check-config", description = "Validate configuration files.")
 public final class CheckConfig implements Callable<Integer> {
     private static final Set<String> OWN_SECTIONS =
-            Set.of("on_call", "outbox", "evaluation", "scopes", "storages", "silences");
+            Set.of(
+                    "on_call",
+                    "outbox",
+                    "evaluation",
+                    "scopes",
+                    "storages",
+                    "silences",
+                    "problems",
+                    "messages",
+                    "shadow_rules",
+                    "mustache",
+                    "destinations",
+                    "self_scrape",
+                    "external_labels");
 
     private final Globals globals;
+    private Scopes teams = Scopes.DEFAULT;
 
     @Spec @Nullable CommandSpec spec;
 
@@ -134,11 +151,12 @@ public final class CheckConfig implements Callable<Integer> {
                             .map(String::valueOf)
                             .collect(Collectors.joining("\n")));
         }
+        teams = all.settings().scopes();
         problems.tolerated().forEach(problems::add);
         if (!problems.isEmpty()) {
             return failed(file, problems.report().strip());
         }
-        if (!warn(file, warnings(all))) {
+        if (!warn(file, warnings(file, text, all))) {
             return false;
         }
         AlertmanagerFile.Read read = all.server().routing();
@@ -188,18 +206,24 @@ public final class CheckConfig implements Callable<Integer> {
                 : Optional.empty();
     }
 
-    private List<String> warnings(JoinedFiles all) {
-        var warnings = new ArrayList<>(all.server().warnings());
-        warnings.addAll(all.teamWarnings());
-        all.deadEnds().forEach(each -> warnings.add(each.text()));
-        warnings.addAll(all.unmatchedPatterns(rules));
+    private List<String> warnings(Path file, String text, JoinedFiles all) {
+        var warnings = new ArrayList<>(all.warnings());
+        if (tocsin.isEmpty() && !globals.features.isEmpty()) {
+            // Releases have passed such a file, so this is no error.
+            var problems = new Problems();
+            var _ = ConfigFiles.reader(globals.features).read(file, text, problems);
+            problems.all()
+                    .forEach(error ->
+                            warnings.add("a start with this --enable-feature will fail: " + error));
+        }
         return warnings;
     }
 
     private boolean checkWeb(Path file) {
         var warnings = new ArrayList<String>();
         try {
-            LoadedWebConfig.load(file, warning -> warnings.add(String.valueOf(warning)));
+            WebConfig config = LoadedWebConfig.load(file, warnings::add).config();
+            Verdict.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
         } catch (IllegalArgumentException e) {
             return failed(file, String.valueOf(e.getMessage()));
         }

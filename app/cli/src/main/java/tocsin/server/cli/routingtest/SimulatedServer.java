@@ -8,6 +8,8 @@ import tocsin.config.Scopes;
 import tocsin.config.internal.AlertRelabeling;
 import tocsin.config.internal.Sources;
 import tocsin.duration.DurationText;
+import tocsin.labels.Labels;
+import tocsin.labels.Quoting;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
@@ -31,8 +33,10 @@ import tocsin.server.replay.VirtualPipeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// Adds `tocsin.yml` to a [RoutingTest], applies the test's [Scenario], and checks who is paged.
@@ -43,6 +47,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
     private final Duration interval;
     private final VirtualLoop loop;
     private final List<VirtualPipeline.Page> pages = new ArrayList<>();
+    private final Set<Labels> arrived = new HashSet<>();
     private final AlertPipeline pipeline;
     private final RoutingTest routing;
     private final SimulatedOnCall onCall;
@@ -82,7 +87,10 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
         this.onCall =
                 new SimulatedOnCall(test, scenario, files.onCall(), virtual.onCallHost(), loop);
         watchProblems(virtual.onCallHost());
-        pipeline.onArrival(onCall::arrived);
+        pipeline.onArrival(alert -> {
+            arrived.add(alert.labels());
+            onCall.arrived(alert);
+        });
         this.routing = new RoutingTest(test, loop, virtual, pages);
         var silences =
                 new SilenceAutomation(pipeline, new LoneReplication(), loop, test.externalUrl());
@@ -172,6 +180,25 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
     @Override
     public Instant end() {
         return routing.end();
+    }
+
+    /// After the test: the checks that could not have failed, as with a misspelt label.
+    List<String> warnings() {
+        pages.forEach(
+                page -> page.notification().alerts().forEach(alert -> arrived.add(alert.labels())));
+        return scenario.checks().stream()
+                .map(Scenario.PagingCheck::labels)
+                .distinct()
+                .filter(labels ->
+                        !labels.isEmpty()
+                                && arrived.stream()
+                                        .noneMatch(alert -> RoutingTest.contains(alert, labels)))
+                .map(labels ->
+                        "paging_test: the labels "
+                                + labels
+                                + " match no alert of the test"
+                                + (test.name().isEmpty() ? "" : " " + Quoting.quote(test.name())))
+                .toList();
     }
 
     private void acknowledge(Scenario.Ack ack, List<Failure> failures) {

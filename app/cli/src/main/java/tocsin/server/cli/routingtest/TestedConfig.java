@@ -69,7 +69,7 @@ public final class TestedConfig {
         if (file.listsRules()) {
             return listed.stream()
                     .map(group ->
-                            files.teamRules().stream()
+                            files.teams().groups().stream()
                                     .filter(other -> isSame(group, other))
                                     .findFirst()
                                     .orElse(group))
@@ -126,5 +126,10 @@ public final class TestedConfig {
         return routingOnly.isEmpty() || test.routing().isEmpty()
                 ? RuleTestRun.Onward.NOWHERE
                 : RoutingTest.of(test, loop, routingOnly.get());
+    }
+
+    /// The warnings about the test that ran last.
+    public List<String> warnings() {
+        return running.map(SimulatedServer::warnings).orElse(List.of());
     }
 }

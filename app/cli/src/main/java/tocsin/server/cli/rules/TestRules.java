@@ -120,6 +120,7 @@ public final class TestRules implements Callable<Integer> {
                     debug
                             ? runWithDump(tests, i, test, groups, surroundings)
                             : RuleTestRun.run(tests, test, groups, surroundings);
+            globals.streams().warn(config.warnings());
             report.add(file, test.name(), found);
             failures.addAll(found);
         }

@@ -70,4 +70,25 @@ final class PagingTestsTest {
         assertThat(ran.status()).isOne();
         assertThat(ran.err()).contains(message);
     }
+
+    @ParameterizedTest
+    @CsvSource({"Down,false", "Dwon,true"})
+    void labelsThatMatchNoAlertGetAWarning(String name, boolean warns, @TempDir Path folder)
+            throws IOException {
+        String text =
+                VALID.replace(
+                                "paging_test: [",
+                                "paging_test: [{to: 1s, labels: {alertname: "
+                                        + name
+                                        + "}, exp_pages: []}, ")
+                        .replace("T03:00:00Z", " 05:00:00 +02:00")
+                        .replace("FILES", FILES.toString());
+        CliRun ran =
+                CliRun.of(
+                        "test",
+                        "rules",
+                        Files.writeString(folder.resolve("tests.yml"), text).toString());
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.err().contains("match no alert")).isEqualTo(warns);
+    }
 }

@@ -20,9 +20,11 @@ import tocsin.server.http.WebSecurity;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The current web configuration. Each request and connection checks the files for changes, so
 /// users and certificates change without a restart.
@@ -44,17 +46,24 @@ public final class LiveWebConfig implements WebSecurity {
 
     private volatile Consumer<String> scopeWatcher = _ -> {};
 
-    private record Snapshot(String fileVersion, WebConfig config) {}
+    private volatile Optional<Startable> startable = Optional.empty();
+
+    /// @param fileVersion that of the last attempt to read
+    /// @param content the file from which `config` was read
+    private record Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {}
+
+    /// A file that a start has been found to accept.
+    private record Startable(FileSnapshot content, List<String> warnings) {}
 
     private LiveWebConfig(
             Path file,
-            String fileVersion,
+            Snapshot read,
             LoadedWebConfig first,
             SecurityEnvironment environment,
             PrometheusRegistry registry)
             throws GeneralSecurityException {
         this.file = file;
-        this.snapshot = new AtomicReference<>(new Snapshot(fileVersion, first.config()));
+        this.snapshot = new AtomicReference<>(read);
         this.metrics = new WebConfigMetrics(registry);
         this.tls =
                 first.tls().isPresent()
@@ -73,9 +82,16 @@ public final class LiveWebConfig implements WebSecurity {
             Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
         // After a start from a copy, the first request tries the file and reports its errors.
         String fileVersion = FileSnapshot.supplies(file) ? "" : FileVersion.of(file);
-        LoadedWebConfig loaded = LoadedWebConfig.load(file, LiveWebConfig::warn);
+        FileSnapshot content = FileSnapshot.currentOrEmpty();
+        LoadedWebConfig loaded =
+                content.call(() -> LoadedWebConfig.load(file, LiveWebConfig::warn));
         try {
-            return new LiveWebConfig(file, fileVersion, loaded, environment, registry);
+            return new LiveWebConfig(
+                    file,
+                    new Snapshot(fileVersion, loaded.config(), content),
+                    loaded,
+                    environment,
+                    registry);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException(file + ": tls_server_config: " + e.getMessage(), e);
         }
@@ -94,16 +110,19 @@ public final class LiveWebConfig implements WebSecurity {
         }
         try {
             var warnings = new ArrayList<String>();
+            var content = new FileSnapshot();
             WebConfig config =
-                    WebConfigFile.reload(file, inEffect(previous.config()), warnings::add);
-            if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config))) {
-                logReload(previous.config(), config);
+                    content.call(() ->
+                            WebConfigFile.reload(file, inEffect(previous.config()), warnings::add));
+            if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config, content))) {
+                logReload(config);
                 warnings.forEach(LiveWebConfig::warn);
                 config.scopeLabel().ifPresent(scopeWatcher);
             }
             return config;
         } catch (BadFileException e) {
-            snapshot.compareAndSet(previous, new Snapshot(fileVersion, previous.config()));
+            snapshot.compareAndSet(
+                    previous, new Snapshot(fileVersion, previous.config(), previous.content()));
             reportError(fileError, String.valueOf(e.getMessage()));
             return previous.config();
         }
@@ -122,12 +141,59 @@ public final class LiveWebConfig implements WebSecurity {
                 config.scopes());
     }
 
-    private void logReload(WebConfig before, WebConfig now) {
+    private void logReload(WebConfig now) {
         clearError(fileError);
         LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
-        if (before.tls().isPresent() != now.tls().isPresent()) {
-            LOG.atWarn().addKeyValue("file", file).log("Turning TLS on or off requires a restart");
+        needsRestart(now).ifPresent(LiveWebConfig::warn);
+    }
+
+    private Optional<String> needsRestart(WebConfig wanted) {
+        boolean differs =
+                tls.isPresent() != wanted.tls().isPresent()
+                        || (tls.isPresent() && http2 != wanted.http2());
+        return differs
+                ? Optional.of(file + ": turning TLS or HTTP/2 on or off requires a restart")
+                : Optional.empty();
+    }
+
+    @Override
+    public Status status() {
+        WebConfig config = config();
+        var _ = tls.map(this::refreshed);
+        Optional<String> errors =
+                Optional.of(fileError.get())
+                        .filter(text -> !text.isEmpty())
+                        .or(() ->
+                                Optional.of(tlsError.get())
+                                        .filter(text -> !text.isEmpty())
+                                        .map(text -> file + ": " + text));
+        try {
+            Startable valid = asAtStart(snapshot.get().content());
+            return new Status(
+                    Optional.of(valid.content()),
+                    errors,
+                    Stream.concat(valid.warnings().stream(), needsRestart(config).stream())
+                            .toList());
+        } catch (IllegalArgumentException e) {
+            return new Status(
+                    Optional.empty(),
+                    errors.or(() -> Optional.ofNullable(e.getMessage())),
+                    List.of());
         }
+    }
+
+    /// A reload does not open the secret files, so that one missing token does not keep another
+    /// from being revoked.
+    private Startable asAtStart(FileSnapshot content) {
+        if (startable.filter(known -> known.content().equals(content)).isEmpty()) {
+            var warnings = new ArrayList<String>();
+            var _ = content.call(() -> LoadedWebConfig.load(file, warnings::add));
+            // The Prometheus Operator gives every installation an empty file.
+            boolean isEmpty =
+                    content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
+            startable = Optional.of(new Startable(content, isEmpty ? List.of() : warnings));
+        }
+        return startable.orElseThrow();
     }
 
     private void reportError(AtomicReference<String> lastError, String problem) {

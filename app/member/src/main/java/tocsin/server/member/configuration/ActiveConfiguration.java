@@ -1,8 +1,5 @@
 package tocsin.server.member.configuration;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
@@ -28,7 +25,6 @@ import java.util.Optional;
 /// Joins the server's files with the rules and routes of teams. Any thread may read it, and one at
 /// a time may change it.
 public final class ActiveConfiguration {
-    private static final Logger LOG = LoggerFactory.getLogger(ActiveConfiguration.class);
 
     private final TeamConfigs teams;
     private final boolean hasTenants;
@@ -144,14 +140,6 @@ public final class ActiveConfiguration {
         if (!implied.enabled()) {
             implied = Scopes.implied(label);
             teams.changed();
-        }
-        if (!scopes().label().equals(label)) {
-            LOG.atWarn()
-                    .addKeyValue("web", label)
-                    .addKeyValue("scopes.label", scopes().label())
-                    .log(
-                            "Roles and teams use different labels, so these roles have no limits or"
-                                    + " tenants; set scopes.label");
         }
     }
 

@@ -1,0 +1,111 @@
+package tocsin.server.reload;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.server.files.OwnFile;
+import tocsin.server.files.ServerFiles;
+import tocsin.server.files.Verdict;
+import tocsin.server.flags.Options;
+import tocsin.server.member.configuration.ActiveConfiguration;
+import tocsin.server.member.configuration.Configuration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/// The [Verdict] on the configuration in force, and the warnings about flags. Thread-safe.
+public final class ConfigWarnings {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigWarnings.class);
+
+    private final Options options;
+    private final ConfigReader reader;
+    private final ActiveConfiguration config;
+    private final ReentrantLock lock = new ReentrantLock();
+    private @Nullable Configuration judged;
+    private List<Verdict.Warning> current = List.of();
+    private Optional<String> labelOfRoles = Optional.empty();
+
+    public ConfigWarnings(Options options, ConfigReader reader, ActiveConfiguration config) {
+        this.options = options;
+        this.reader = reader;
+        this.config = config;
+    }
+
+    /// Logs all warnings, after a start or reload.
+    public void loaded() {
+        lock.lock();
+        try {
+            judge(Set.of());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Notes the label that scopes have in the web configuration.
+    public void rolesHaveScopes(String label) {
+        lock.lock();
+        try {
+            labelOfRoles = Optional.of(label);
+            judged = null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The warnings. Those that a team's change has caused are logged now.
+    @SuppressWarnings(
+            "ReferenceEquality") // each change makes a new instance, and equals would compare all
+    // rules
+    List<Verdict.Warning> current() {
+        lock.lock();
+        try {
+            if (judged != config.current()) {
+                judge(Set.copyOf(current));
+            }
+            return current;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void judge(Set<Verdict.Warning> logged) {
+        Configuration running = config.current();
+        ServerFiles files = reader.inForce();
+        judged = running;
+        current =
+                Stream.concat(
+                                beyondFiles(files.own()).stream().map(Verdict.Warning::new),
+                                Verdict.of(
+                                        files,
+                                        config.teams().inForce(),
+                                        running.routing().pipeline())
+                                        .stream())
+                        .toList();
+        current.stream()
+                .filter(each -> !logged.contains(each))
+                .forEach(each -> LOG.atWarn().log(each.text()));
+    }
+
+    private List<String> beyondFiles(OwnFile own) {
+        var warnings = new ArrayList<>(options.warnings());
+        Verdict.ofScopes(config.scopes(), labelOfRoles).ifPresent(warnings::add);
+        if (!options.web().otlpReceiver() && own.sets("otlp")) {
+            warnings.add(own.describe("otlp", "has no effect without --web.enable-otlp-receiver"));
+        }
+        for (String name : List.of("resend-delay", "for-outage-tolerance", "for-grace-period")) {
+            String key = "evaluation." + name.replace('-', '_');
+            if (!options.flags().getOrDefault("rules.alert." + name, "").isEmpty()
+                    && own.sets(key)) {
+                warnings.add(
+                        own.describe(
+                                key, "has no effect: --rules.alert." + name + " overrides it"));
+            }
+        }
+        return warnings;
+    }
+}
