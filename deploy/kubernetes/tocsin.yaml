@@ -191,7 +191,6 @@ spec:
             - --storage.path=/data
             - --storage.samples.retention-size=6442450944
             - --cluster.advertise-address=[$(POD_IP)]:9094
-            # The headless Service, which members resolve periodically.
             - --cluster.peer=tocsin:9094
             - --cluster.label=default/tocsin
             - --web.enable-otlp-receiver

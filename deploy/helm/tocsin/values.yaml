@@ -35,7 +35,7 @@ templates: {}             # slack.tmpl: '{{ define "title" }}...{{ end }}'
 # While the files are invalid, they start with that copy and raise TocsinConfigInvalid.
 keepLastValidConfig: true
 
-# The contents of tocsin.yml. The files of `rules` are in /etc/tocsin-rules.
+# The contents of tocsin.yml. The files of `rules` are in /etc/tocsin-rules, so keep this pattern in a list of your own.
 tocsin:
   rule_files: [/etc/tocsin-rules/*]
 
@@ -90,6 +90,10 @@ otlp:
 externalUrl: ""           # such as https://mon.example.org/tocsin
 routePrefix: ""           # "/" if a proxy strips the path
 
+# The other sites whose pages may call the API from a browser, as an anchored regular expression of origins. "" allows none.
+# With null and no login, any web page can create silences through a visitor's browser.
+corsOrigin: null          # such as 'https://karma\.example\.org'
+
 # The Service RELEASE-web.
 service:
   type: ClusterIP         # or NodePort, or LoadBalancer
@@ -134,6 +138,7 @@ storage:
   # The size at which the oldest samples are deleted, such as 20Gi; 0 for no limit. Default: 60% of the volume.
   samplesRetentionSize: ""
   # true, or fields such as {sizeLimit: 2Gi}, for no persistent volumes. Everything is lost if all pods are deleted at once.
+  # false and {enabled: false} keep the volumes. The choice cannot change after the install.
   emptyDir: null
 
 # A CronJob that writes archives to the claim RELEASE-backups, which `helm uninstall` keeps.
@@ -146,6 +151,7 @@ backup:
   className: ""
   existingClaim: ""       # instead of the chart's claim
   httpConfigSecret: ""    # with TLS or authentication: a Secret with http.yml, as for --http.config.file, and its files
+  podAnnotations: {}      # such as {sidecar.istio.io/inject: "false"}; those of the members do not apply
   resources:
     requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 256Mi}
@@ -157,6 +163,7 @@ resources:
   requests: {cpu: 100m, memory: 512Mi}
   limits: {memory: 1Gi}
 
+# A flag here replaces the chart's, unless it may be repeated.
 extraArgs: []
 javaOptions: ""
 extraEnv: []              # - {name: HTTPS_PROXY, value: "http://proxy:3128"}

@@ -1,5 +1,5 @@
 {{/*
-Checks the values that charts up to 0.4.0 ignored. They may be left over from another chart in any form, so the schema must not refuse them.
+Checks the values that an earlier chart ignored. They may be left over from another chart in any form, so the schema must not refuse them.
 An unusable one is still ignored, with a warning. The result is JSON with the usable values and `warnings`.
 */}}
 {{- define "tocsin.accepted" -}}
@@ -12,6 +12,7 @@ An unusable one is still ignored, with a warning. The result is JSON with the us
   "fullnameConfirmed" $switch
   "keepLastValidConfig" $switch
   "strictValues" $switch
+  "corsOrigin" (list "^\"" "a regular expression in a string")
   "minReadySeconds" (list "^\"?[0-9]+\"?$" "a number of seconds")
   "templates" (list "^[{]" "a mapping from file names to texts")
   "storage.emptyDir" (list "^([{]|true|false)" "true, false or a mapping")
@@ -30,6 +31,7 @@ An unusable one is still ignored, with a warning. The result is JSON with the us
   "backup.className" $text
   "backup.existingClaim" $text
   "backup.httpConfigSecret" $text
+  "backup.podAnnotations" $mapping
   "backup.resources" $mapping }}
 
 {{- /* The reasons by value. A section is ignored whole, because a Service without its source ranges would be open to all. */}}
@@ -39,6 +41,8 @@ An unusable one is still ignored, with a warning. The result is JSON with the us
   {{- $value := $.Values }}
   {{- range splitList "." $path }}{{ $value = index (kindIs "map" $value | ternary $value dict) . }}{{ end }}
   {{- $section := regexReplaceAll "^(service|backup)\\..*" $path "${1}" }}
+  {{- /* The chart 0.5.0 made backups whatever this value was, and they must go on. */}}
+  {{- if eq $path "backup.podAnnotations" }}{{ $section = $path }}{{ end }}
   {{- if kindIs "invalid" $value }}
   {{- else if not (regexMatch (first $form) (toJson $value)) }}
     {{- $_ := set $ignored $section (printf "%s must be %s" $path (last $form)) }}
@@ -58,6 +62,10 @@ An unusable one is still ignored, with a warning. The result is JSON with the us
   {{- else if and .loadBalancerSourceRanges (ne (toString .type) "LoadBalancer") }}
     {{- $_ := set $ignored "service" "service.loadBalancerSourceRanges needs service.type LoadBalancer" }}
   {{- end }}
+{{- end }}
+
+{{- if and (hasKey $values "corsOrigin") (regexMatch "^v?0\\.[1-5]\\." (toString .Values.image.tag)) }}
+  {{- $_ := set $ignored "corsOrigin" "it needs an image of 0.6.0 or later" }}
 {{- end }}
 
 {{- if ($values.backup).enabled }}
@@ -90,7 +98,11 @@ An unusable one is still ignored, with a warning. The result is JSON with the us
 {{- define "tocsin.valueWarnings" -}}
 {{- $accepted := include "tocsin.accepted" . | fromJson }}
 {{- $comments := include "tocsin.unknownValues" . }}
-{{- range append $accepted.warnings (include "tocsin.naming" . | fromJson).warning | compact }}
+{{- $warnings := concat $accepted.warnings (list (include "tocsin.naming" . | fromJson).warning (include "tocsin.volume" . | fromJson).warning) }}
+{{- range list "tocsin.unusedValues" "tocsin.conflicts" "tocsin.unloadedRules" "tocsin.unexpandedVariables" }}
+  {{- range include . $ | splitList "\n" }}{{ $warnings = append $warnings (trim .) }}{{ end }}
+{{- end }}
+{{- range compact $warnings | uniq }}
   {{- $comments = print $comments "\n# WARNING: " . }}
 {{- end }}
 {{- if and $comments $accepted.strictValues }}{{ fail (print "strictValues is set, and" (replace "# WARNING: " "" $comments)) }}{{ end }}

@@ -48,21 +48,19 @@ securityContext:
 {{- if regexMatch "^v?0\\.[1-4]\\." (toString .Values.image.tag) }}true{{ end }}
 {{- end }}
 
-{{/* The data volume's emptyDir as JSON, or nothing if members have claims. */}}
-{{- define "tocsin.emptyDir" -}}
-{{- $value := get (include "tocsin.accepted" . | fromJson) "storage.emptyDir" }}
-{{- if kindIs "map" $value }}{{ toJson $value }}{{ else if $value }}{}{{ end }}
-{{- end }}
-
 {{- define "tocsin.externalUrl" -}}
-{{- if .Values.externalUrl }}{{ .Values.externalUrl }}
-{{- else if and (.Values.ingress).enabled (not (contains "--web.external-url" (join " " .Values.extraArgs))) -}}
-http{{ if .Values.ingress.tlsSecretName }}s{{ end }}://{{ .Values.ingress.host }}{{ include "tocsin.prefix" . }}
+{{- $url := .Values.externalUrl }}
+{{- if and (not $url) (.Values.ingress).enabled }}
+  {{- $url = print (empty .Values.ingress.tlsSecretName | ternary "http://" "https://") .Values.ingress.host (include "tocsin.prefix" .) }}
 {{- end }}
+{{- include "tocsin.flag" (list . "web.external-url" $url) }}
 {{- end }}
 
+{{/* The route prefix, as members derive it. The URL's host is cut off first, because it may be a variable that cannot be parsed. */}}
 {{- define "tocsin.prefix" -}}
-{{- with .Values.routePrefix | default (urlParse .Values.externalUrl).path | trimAll "/" }}/{{ . }}{{ end }}
+{{- $path := regexReplaceAll "^([^/]*//)?[^/]*" (include "tocsin.flag" (list . "web.external-url" .Values.externalUrl)) "" }}
+{{- $prefix := include "tocsin.flag" (list . "web.route-prefix" .Values.routePrefix) | default (urlParse (print "//host" $path)).path }}
+{{- if not (contains "$(" $prefix) }}{{ with trimAll "/" $prefix }}/{{ . }}{{ end }}{{ end }}
 {{- end }}
 
 {{- define "tocsin.scheme" -}}
@@ -81,7 +79,7 @@ The name of the Secret that authenticates the mesh, if any. Members with and wit
 so adding one to a running StatefulSet would split the cluster during the rollout.
 */}}
 {{- define "tocsin.meshSecret" -}}
-{{- $byFlag := regexMatch "--cluster.(secret-file|tls-config)" (join " " .Values.extraArgs) }}
+{{- $byFlag := pick (include "tocsin.extraFlags" . | fromJson) "cluster.secret-file" "cluster.tls-config" }}
 {{- if .Values.cluster.secretName }}{{ .Values.cluster.secretName }}
 {{- else if and .Values.cluster.generateSecret (not $byFlag) }}
   {{- $generate := true }}

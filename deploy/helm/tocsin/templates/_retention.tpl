@@ -24,18 +24,15 @@ Sample blocks get 60% of the volume, and the history a tenth but at most its def
 The rest is for the write-ahead log, compactions, replicated state and remote write queues.
 */}}
 {{- define "tocsin.retentionArgs" -}}
-{{- $flags := join " " .Values.extraArgs }}
 {{- $volume := include "tocsin.volumeBytes" . | int64 }}
-{{- $args := list }}
-{{- if not (contains "--storage.samples.retention-size" $flags) }}
-  {{- $samples := div (mul $volume 6) 10 }}
-  {{- $own := .Values.storage.samplesRetentionSize }}
-  {{- if not (or (kindIs "invalid" $own) (eq (toString $own) "")) }}{{ $samples = include "tocsin.bytes" $own }}{{ end }}
-  {{- $args = append $args (printf "--storage.samples.retention-size=%v" $samples) }}
-{{- end }}
+{{- $samples := div (mul $volume 6) 10 }}
+{{- $own := .Values.storage.samplesRetentionSize }}
+{{- $replaced := include "tocsin.flag" (list . "storage.samples.retention-size" "") }}
+{{- if not (or $replaced (kindIs "invalid" $own) (eq (toString $own) "")) }}{{ $samples = include "tocsin.bytes" $own }}{{ end }}
+{{- $args := list (printf "--storage.samples.retention-size=%v" $samples) }}
 {{- $history := max (div $volume 10) 0x100000 }}
 {{- $hasFlag := ne (toString .Values.image.tag) "0.1.0" }}
-{{- if and $hasFlag (lt $history 0x40000000) (not (contains "--storage.history.retention-size" $flags)) }}
+{{- if and $hasFlag (lt $history 0x40000000) }}
   {{- $args = append $args (printf "--storage.history.retention-size=%v" $history) }}
 {{- end }}
 {{- toJson $args }}

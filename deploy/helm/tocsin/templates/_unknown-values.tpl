@@ -8,7 +8,7 @@ A line for each value that the chart does not read. The schema cannot reject the
   "cluster" (list "secretName" "additionalSecretName" "generateSecret")
   "storage" (list "size" "className" "samplesRetentionSize" "emptyDir")
   "service" (list "type" "nodePort" "loadBalancerSourceRanges" "annotations" "labels")
-  "backup" (list "enabled" "schedule" "keep" "samples" "size" "className" "existingClaim" "httpConfigSecret" "resources")
+  "backup" (list "enabled" "schedule" "keep" "samples" "size" "className" "existingClaim" "httpConfigSecret" "podAnnotations" "resources")
   "serviceAccount" (list "create" "name" "annotations") }}
 {{- $others := list
   "global" "enabled" "replicas" "imagePullSecrets" "alertmanager" "tocsin" "webConfig" "scheme" "existingSecrets" "rules"
@@ -19,7 +19,7 @@ A line for each value that the chart does not read. The schema cannot reject the
   "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" "ruleSelector" "ruleNamespaceSelector"
   "enforcedNamespaceLabel" "excludedFromEnforcement" "alertmanagerConfigSelector" "alertmanagerConfigNamespaceSelector"
   "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration"
-  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" "strictValues" }}
+  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" "strictValues" "corsOrigin" }}
 {{- $unknown := list }}
 {{- range $key, $value := .Values }}
   {{- if hasKey $known $key }}
@@ -28,6 +28,9 @@ A line for each value that the chart does not read. The schema cannot reject the
     {{- end }}
   {{- else if not (has $key $others) }}{{ $unknown = append $unknown $key }}
   {{- end }}
+{{- end }}
+{{- if kindIs "map" .Values.storage.emptyDir }}
+  {{- range $field, $_ := omit .Values.storage.emptyDir "enabled" "medium" "sizeLimit" }}{{ $unknown = append $unknown (print "storage.emptyDir." $field) }}{{ end }}
 {{- end }}
 {{- range $unknown }}
 # WARNING: the value {{ quote . }} is unknown and has no effect. See values.yaml for the names.

@@ -1,4 +1,5 @@
-{{- $backup := (include "tocsin.accepted" . | fromJson).backup }}
+{{- $accepted := include "tocsin.accepted" . | fromJson }}
+{{- $backup := $accepted.backup }}
 {{- if ($backup).enabled }}
 {{- $name := include "tocsin.name" . }}
 apiVersion: batch/v1
@@ -19,6 +20,10 @@ spec:
           labels:
             {{- $labels := include "tocsin.strings" (.Values.podLabels | default dict) | fromYaml }}
             {{- include "tocsin.override" (list $labels (include "tocsin.backupSelector" . | fromYaml)) | nindent 12 }}
+          {{- with get $accepted "backup.podAnnotations" }}
+          annotations:
+            {{- include "tocsin.strings" . | nindent 12 }}
+          {{- end }}
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false

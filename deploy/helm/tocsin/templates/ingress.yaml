@@ -24,7 +24,7 @@ spec:
     - host: {{ $host | quote }}
       http:
         paths:
-          - path: {{ $url.path | trimSuffix "/" | default (include "tocsin.prefix" .) | default "/" | quote }}
+          - path: {{ $url.path | trimSuffix "/" | default (and .Values.routePrefix (include "tocsin.prefix" .)) | default "/" | quote }}
             pathType: Prefix
             backend:
               service: {name: {{ include "tocsin.name" . }}-web, port: {name: http}}

@@ -1,10 +1,8 @@
 {{- $accepted := include "tocsin.accepted" . | fromJson }}
-{{- $flags := join " " .Values.extraArgs }}
 {{- $meshSecret := include "tocsin.meshSecret" . }}
 {{- $syncs := include "tocsin.syncs" . }}
-{{- $webConfig := or .Values.webConfig ((.Values.existingSecrets).web).name }}
 {{- /* The kubelet has no credentials, so with a web configuration it probes a separate port. */}}
-{{- $secured := or (not (empty $webConfig)) (contains "--web.config.file" $flags) }}
+{{- $secured := not (empty (include "tocsin.secured" .)) }}
 {{- $probePort := ternary "probes" "http" $secured }}
 {{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
 {{- $emptyDir := include "tocsin.emptyDir" . }}
@@ -78,59 +76,7 @@ spec:
         - name: tocsin
           {{- include "tocsin.container" . | nindent 10 }}
           args:
-            - --config.file={{ include "tocsin.file" (list . "alertmanager") }}
-            - --tocsin.config={{ include "tocsin.file" (list . "tocsin") }}
-            {{- if ((.Values.existingSecrets).tocsin).name }}
-            - --rules=/etc/tocsin-rules/*
-            {{- end }}
-            {{- if and $syncs (include "tocsin.syncsRuleFiles" .) }}
-            - --rules=/data/kubernetes-rules/*.yml
-            {{- else if include "tocsin.syncsRules" . }}
-            - --kubernetes.directory=/data/kubernetes-rules
-            {{- end }}
-            {{- if include "tocsin.syncsRoutes" . }}
-            - --kubernetes.directory=/run/kubernetes-routes
-            {{- end }}
-            - --config.auto-reload-interval={{ .Values.reloadInterval }}
-            {{- if not (or (eq (toString $accepted.keepLastValidConfig) "false") (include "tocsin.imageBefore050" .) (contains "config.keep-last-valid" $flags)) }}
-            - --config.keep-last-valid
-            {{- end }}
-            - --storage.path=/data
-            {{- range include "tocsin.retentionArgs" . | fromJsonArray }}
-            - {{ . }}
-            {{- end }}
-            - --cluster.advertise-address=[$(POD_IP)]:9094
-            # The headless Service, which members resolve periodically.
-            - --cluster.peer={{ include "tocsin.name" . }}:9094
-            - --cluster.label={{ .Release.Namespace }}/{{ include "tocsin.name" . }}
-            {{- if and $emptyDir (not (contains "--cluster.reconnect-timeout" $flags)) }}
-            # A lost pod returns as a new member.
-            - --cluster.reconnect-timeout=5m
-            {{- end }}
-            {{- if $meshSecret }}
-            - --cluster.secret-file=/etc/tocsin-cluster/secret
-            {{- end }}
-            {{- if .Values.cluster.additionalSecretName }}
-            - --cluster.additional-secret-file=/etc/tocsin-cluster-additional/secret
-            {{- end }}
-            {{- if $webConfig }}
-            - --web.config.file={{ include "tocsin.file" (list . "web") }}
-            {{- end }}
-            {{- if $secured }}
-            - --web.probe-listen-address=:9095
-            {{- end }}
-            {{- if and (.Values.otlp).enabled (not (contains "web.enable-otlp-receiver" $flags)) }}
-            - --web.enable-otlp-receiver
-            {{- end }}
-            {{- with include "tocsin.externalUrl" . }}
-            - --web.external-url={{ . }}
-            {{- end }}
-            {{- with .Values.routePrefix }}
-            - --web.route-prefix={{ . }}
-            {{- end }}
-            {{- with .Values.extraArgs }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+            {{- include "tocsin.args" . | nindent 12 }}
           env:
             - name: POD_IP
               valueFrom: {fieldRef: {fieldPath: status.podIP}}

@@ -5,10 +5,8 @@ kind: ServiceMonitor
 metadata:
   name: {{ include "tocsin.name" . }}
   labels:
-    {{- include "tocsin.labels" . | nindent 4 }}
-    {{- with .Values.serviceMonitor.labels }}
-    {{- include "tocsin.strings" . | nindent 4 }}
-    {{- end }}
+    {{- $labels := include "tocsin.strings" (.Values.serviceMonitor.labels | default dict) | fromYaml }}
+    {{- include "tocsin.override" (list (include "tocsin.labels" . | fromYaml) $labels) | nindent 4 }}
 spec:
   # The supplied rules and dashboard expect job="tocsin".
   jobLabel: app.kubernetes.io/name
