@@ -7,6 +7,9 @@ existingSecrets:
 extraVolumeMounts:
   - {name: existing-alertmanager, mountPath: /etc/alertmanager/config, readOnly: true}
 
+# No other site may call the API from a browser. List the origin of a dashboard that must.
+corsOrigin: ""
+
 # As in the stack, all AlertmanagerConfig objects apply. Like the Operator, the sidecar may then read every Secret.
 alertmanagerConfigSelector: {}
 alertmanagerConfigNamespaceSelector: {}

@@ -17,3 +17,5 @@ alertmanager:
       - {name: tocsin.config, value: /etc/alertmanager/config/tocsin.yml}
       - {name: tocsin.config.optional}
       - {name: config.keep-last-valid}
+      # No other site may call the API from a browser. The Operator cannot pass an empty value.
+      - {name: web.cors.origin, value: "^$"}
