@@ -163,9 +163,14 @@ class ChartCombinationsTest {
     void everyClientFollowsAPrefixInExtraArgs(String flags, String prefix) throws IOException {
         var objects =
                 renderStrictly(
-                        "backup: {enabled: true}, serviceMonitor: {enabled: true}, extraArgs: " + flags);
+                        "backup: {enabled: true}, serviceMonitor: {enabled: true}, extraArgs: "
+                                + flags);
         var member = member(objects);
-        assertThat(List.of(member.getStartupProbe(), member.getReadinessProbe(), member.getLivenessProbe()))
+        assertThat(
+                        List.of(
+                                member.getStartupProbe(),
+                                member.getReadinessProbe(),
+                                member.getLivenessProbe()))
                 .extracting("httpGet.path")
                 .containsOnly(prefix + "/-/healthy");
         assertThat(ofKind(objects, "ServiceMonitor").getFirst().findValuesAsText("path"))
@@ -175,12 +180,18 @@ class ChartCombinationsTest {
 
     @Test
     void aDisabledEmptyDirKeepsTheClaims() throws IOException {
-        assertThat(renderStrictly("storage: {emptyDir: {enabled: false}}")).isEqualTo(renderStrictly(""));
+        assertThat(renderStrictly("storage: {emptyDir: {enabled: false}}"))
+                .isEqualTo(renderStrictly(""));
     }
 
     /// A literal stands in for the cluster's StatefulSet.
     @ParameterizedTest
-    @CsvSource({"[], {enabled: false}, 0, 1", "[], true, 0, 0", "[{}], true, 1, 1", "[{}], {enabled: false}, 1, 0"})
+    @CsvSource({
+        "[], {enabled: false}, 0, 1",
+        "[], true, 0, 0",
+        "[{}], true, 1, 1",
+        "[{}], {enabled: false}, 1, 0"
+    })
     void anUpgradeKeepsTheInstalledKindOfVolume(
             String installed, String emptyDir, int claims, int warnings) throws IOException {
         Path chart = folder.resolve("tocsin");
@@ -194,7 +205,9 @@ class ChartCombinationsTest {
                 template,
                 Files.readString(template)
                         .replace(".Release.IsUpgrade", "true")
-                        .replaceFirst("lookup [^}]*", "fromYaml `spec: {volumeClaimTemplates: " + installed + "}`"));
+                        .replaceFirst(
+                                "lookup [^}]*",
+                                "fromYaml `spec: {volumeClaimTemplates: " + installed + "}`"));
 
         String manifest = manifest(chart, "storage: {emptyDir: " + emptyDir + "}");
 
@@ -206,7 +219,10 @@ class ChartCombinationsTest {
     @Test
     void theBackupHasItsOwnPodAnnotations() throws IOException {
         var objects = renderStrictly("backup: {enabled: true, podAnnotations: {inject: false}}");
-        assertThat(ofKind(objects, "CronJob").getFirst().at("/spec/jobTemplate/spec/template/metadata/annotations"))
+        assertThat(
+                        ofKind(objects, "CronJob")
+                                .getFirst()
+                                .at("/spec/jobTemplate/spec/template/metadata/annotations"))
                 .hasToString("{\"inject\":\"false\"}");
         assertThat(pods(objects).getMetadata().getAnnotations()).isEmpty();
         assertThat(manifest(CHART, "backup: {enabled: true, podAnnotations: [a]}"))
