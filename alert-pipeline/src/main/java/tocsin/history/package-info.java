@@ -1,5 +1,13 @@
 /// The event log behind explain, replay and the noise report. Each member appends to its own
 /// segment files and copies those of its peers.
+///
+/// The index takes at most 1/64 of the heap, and covers as many bytes of history as the heap has.
+/// Older events are found more slowly.
+///
+/// A new or wiped member copies the whole history, including that of members that are gone. Peers
+/// copy new events about five times a second, and a member that dies takes the rest with it until
+/// it returns. Before it answers, a member spends up to 2 seconds fetching its peers' latest
+/// events. Equal observations of several members within 5 seconds appear once.
 @NullMarked
 package tocsin.history;
 

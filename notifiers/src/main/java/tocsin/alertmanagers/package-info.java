@@ -1,5 +1,8 @@
 /// Sends alerts from rules to external Alertmanagers as Prometheus does, with discovery,
 /// relabelling and a queue for each target.
+///
+/// Each tenant has its own request in flight, and a full queue drops the alerts of the tenant that
+/// has most.
 @NullMarked
 package tocsin.alertmanagers;
 

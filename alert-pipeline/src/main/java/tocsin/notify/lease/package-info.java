@@ -1,4 +1,20 @@
 /// Which member may send: rank delays, leases and minority holds.
+///
+/// A member that has stalled for more than a second may have an old notification log, so it leaves
+/// notifications to its live peers for half a second.
+///
+/// A stall of two seconds is enough to be dropped. The member then also waits until it has the
+/// leases of half of its peers, or for `syncTimeout`. After a second such stall within that time,
+/// it waits for the whole timeout. Its peers may be stalling too, so it waits at most two
+/// `peerTimeout`s longer than its rank requires.
+///
+/// When a peer joins, a member sends nothing until it has that peer's entries, or for
+/// `syncTimeout`. It walks down the peer's digest tree once and pulls what differs, so a storm does
+/// not prolong the wait. With a peer of a release up to 0.5.0, and in a large cluster, it waits
+/// until their maps are equal.
+///
+/// Nothing waits for a peer that has yet to open its maps. Nor is one awaited that returns within
+/// two seconds of being dropped: one slow member would otherwise delay the pages of all.
 @NullMarked
 package tocsin.notify.lease;
 

@@ -7,6 +7,9 @@
 /// 12:04  the backlog shows that B fired from 12:01 to 12:03          missed
 ///        and that A had ended when it inhibited C at 12:01           hidden
 /// ```
+///
+/// An extra page that a rewind withdraws is also resolved if an inhibitor should have prevented it,
+/// and still fires.
 @NullMarked
 package tocsin.pipeline.internal.late;
 

@@ -1,4 +1,10 @@
 /// Imports and exports Alertmanager's silences and notification log.
+///
+/// - An import never changes the files. Their checksums go into `alertmanager-imported`, and they
+///   are imported again only if they differ at a later start.
+/// - One member's import reaches the whole cluster. If several import, the newest version of each
+///   silence and entry wins, including edits made in Tocsin. A member with `--cluster.peer` imports
+///   once the cluster has settled, before it sends anything.
 @NullMarked
 package tocsin.server.migration;
 
