@@ -54,7 +54,7 @@ record Stack(String name, URI ruler, List<URI> stores, List<ProcessUsage> proces
         }
     }
 
-    private double cpuSeconds() {
+    double cpuSeconds() {
         return processes.stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
     }
 

@@ -19,6 +19,11 @@ public record ProcessUsage(long pid) {
         return mebibytes("VmRSS:");
     }
 
+    /// The part of that which no file backs.
+    public long anonymousMebibytes() {
+        return mebibytes("RssAnon:");
+    }
+
     /// The largest resident size so far.
     public long peakMebibytes() {
         return mebibytes("VmHWM:");
