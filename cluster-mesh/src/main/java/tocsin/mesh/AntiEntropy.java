@@ -99,6 +99,7 @@ final class AntiEntropy<K, V> {
         if (theirs.authority()) {
             store.expireWithPeer(theirs.horizon());
         }
+        queue.peerHas(theirs.count());
         if (theirs.count() == 0) {
             queue.stateReceived();
         }

@@ -560,7 +560,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         lagGauge.set(queues.lagSeconds());
         queues.sendAgain();
         queues.pumpAll(store::encoded);
-        queues.dueForComparison(tick).forEach(antiEntropy::begin);
+        queues.dueForComparison(tick, store.size() == 0).forEach(antiEntropy::begin);
     }
 
     /// Completes the writes that no peer confirmed in time.

@@ -46,6 +46,7 @@ final class PeerDeltaQueue<K> {
     private long behindSinceNanos;
     private int backoff = 1;
     private boolean inStep;
+    private boolean peerIsEmpty;
     private long compareAtTick;
     private int comparePause = 1;
     private long metAtNanos;
@@ -174,6 +175,15 @@ final class PeerDeltaQueue<K> {
     /// Whether the state that the peer joined with has arrived, or the wait has timed out.
     boolean isStateReceived(long nowNanos) {
         return sync != Sync.AWAITED || nowNanos - metAtNanos >= SYNC_TIMEOUT.toNanos();
+    }
+
+    /// Notes the size of the copy that the peer has reported.
+    void peerHas(long entries) {
+        peerIsEmpty = entries == 0;
+    }
+
+    boolean isPeerEmpty() {
+        return peerIsEmpty;
     }
 
     /// A new entry arrived, so the next comparison should follow soon.

@@ -24,6 +24,7 @@ final class PeerDeltaQueues<K> {
     private static final int IN_STEP_IN_LARGE = 3;
     private static final int NUMBERS_A_MILLISECOND = 1_000;
     private static final int RARER = 4;
+    private static final int RARER_IF_EMPTY = 24;
 
     private final String map;
 
@@ -170,7 +171,10 @@ final class PeerDeltaQueues<K> {
 
     /// The peers to compare digests with in this tick. In each pair, the member with the lower name
     /// usually starts. In a large cluster, a member takes one peer at a time.
-    List<String> dueForComparison(long tick) {
+    ///
+    /// Most maps belong to features that are not in use. Two empty copies are rarely compared, and
+    /// the member that gets an entry first starts at the usual pace.
+    List<String> dueForComparison(long tick, boolean isEmpty) {
         if (!relay.isSmall()) {
             return live.isEmpty() || (tick % timing.compareEvery() != 0 && areInStep())
                     ? List.of()
@@ -178,8 +182,11 @@ final class PeerDeltaQueues<K> {
         }
         var due = new ArrayList<String>();
         live.forEach((peer, queue) -> {
-            int rarely = links.self().compareTo(peer) < 0 ? 1 : RARER;
-            if (queue.isCompareDue(tick, rarely * timing.compareEvery())) {
+            boolean unused = !known && queue.isPeerEmpty() && queue.isInStep();
+            int rarely = unused || links.self().compareTo(peer) < 0 ? 1 : RARER;
+            boolean skipped =
+                    unused && isEmpty && tick / timing.compareEvery() % RARER_IF_EMPTY != 0;
+            if (queue.isCompareDue(tick, rarely * timing.compareEvery()) && !skipped) {
                 due.add(peer);
             }
         });

@@ -123,6 +123,20 @@ final class Membership
         }
     }
 
+    /// An idle loop lets the network's thread answer a probe, which saves two context switches.
+    private void runAtOnce(Runnable task) {
+        var _ =
+                loop.ask(
+                                () -> {
+                                    task.run();
+                                    return true;
+                                })
+                        .exceptionally(failure -> {
+                            LOG.error("Handling a membership packet failed", failure);
+                            return false;
+                        });
+    }
+
     private void publish(Swim state) {
         missing = state.missing();
         health = state.health();
@@ -140,10 +154,10 @@ final class Membership
                     Swim started = swim;
                     if (started != null) {
                         started.received(packet);
-                        publish(started);
+                        health = started.health();
                     }
                 };
-        unicast.addListener(SUBJECT, heard, loop);
+        unicast.addListener(SUBJECT, heard, this::runAtOnce);
         return CompletableFuture.runAsync(
                 () -> {
                     var ears = new Swim.Ears(this, new Random());
@@ -179,11 +193,12 @@ final class Membership
     }
 
     private void verify(Swim state) {
+        publish(state);
         book.members(
                 state.members().stream()
                         .map(claim -> new Identity(claim.name(), claim.address()))
                         .collect(Collectors.toSet()),
-                state.missing());
+                missing);
         publishBook();
         book.toVerify().forEach(address -> identify(address, _ -> {}));
     }
@@ -268,8 +283,7 @@ final class Membership
         if (started == null) {
             return;
         }
-        // A member that is cut off hears no packet, and its listeners must find the dead counted.
-        publish(started);
+        // The listeners must find the dead counted.
         verify(started);
         Map<MemberId, Member> before = members;
         Map<MemberId, Member> now = new HashMap<>();

@@ -86,6 +86,8 @@ final class Probes {
         if (indirectProbes.size() >= MAX_INDIRECT_PROBES) {
             return;
         }
+        // Validates the address before it is dialled.
+        var _ = Claim.alive(indirect.target(), indirect.address(), 0);
         long timeout = Math.clamp(indirect.timeoutMillis(), 1, 60_000) * 1_000_000L;
         indirectProbes.put(
                 ++lastNumber,

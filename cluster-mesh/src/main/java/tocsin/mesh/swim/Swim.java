@@ -185,12 +185,13 @@ public final class Swim {
 
     /// Declares suspects dead when their timeout expires.
     private void settleSuspicions(long now) {
-        int members = roster.members();
+
         List<MemberState> suspects =
                 roster.all().stream().filter(other -> other.is(Standing.SUSPECT)).toList();
         if (suspects.isEmpty()) {
             return;
         }
+        int members = roster.members();
         int alive = roster.claims(other -> other.is(Standing.ALIVE)).size();
         int expected = Math.min(EXPECTED_TO_AGREE, alive);
         for (MemberState suspect : suspects) {
@@ -256,13 +257,19 @@ public final class Swim {
 
     /// Sends a packet, with any suspicion of the recipient as its first update.
     private void sendPayload(Claim to, Packet.Payload payload, int max) {
+        sendPayload(to.name(), to.address(), payload, max);
+    }
+
+    private void sendPayload(String name, String address, Packet.Payload payload, int max) {
         var beside = new ArrayList<Claim>();
-        MemberState known = roster.of(to.name());
+        MemberState known = roster.of(name);
         if (known != null && !known.is(Standing.ALIVE)) {
             beside.add(known.claim());
         }
-        beside.addAll(rumours.next(max, roster.members()));
-        network.send(to.address(), new Packet(self, payload, beside).encode());
+        if (!rumours.isEmpty()) {
+            beside.addAll(rumours.next(max, roster.members()));
+        }
+        network.send(address, new Packet(self, payload, beside).encode());
     }
 
     /// Sends an update immediately to all peers, or to some in a large cluster, and gossips it.
@@ -393,7 +400,7 @@ public final class Swim {
     private final class Asker implements Probes.Prober {
         @Override
         public void sendPayload(String name, String address, Packet.Payload payload) {
-            Swim.this.sendPayload(Claim.alive(name, address, 0), payload, RUMOURS_BESIDE);
+            Swim.this.sendPayload(name, address, payload, RUMOURS_BESIDE);
         }
 
         @Override

@@ -33,6 +33,8 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     /// of timers.
     private static final long SLICE_NANOS = Duration.ofMillis(20).toNanos();
 
+    private static final long IDLE_NANOS = Duration.ofDays(1).toNanos();
+
     /// Held while a task runs. Always acquired before `lock`.
     private final ReentrantLock turns = new ReentrantLock();
 
@@ -45,6 +47,10 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private final Thread thread;
     private long order;
     private boolean closed;
+
+    /// When the waiting thread will wake up by itself. A later timer need not wake it.
+    private long wakeNanos;
+
     private final AtomicLong refused = new AtomicLong();
     private final Stalls stalls = new Stalls();
     private volatile long failed;
@@ -123,7 +129,9 @@ public final class LoopThread implements EventLoop, AutoCloseable {
             var due = new Due(dueNanos, order++, task);
             if (!closed) {
                 timers.add(due);
-                changed.signal();
+                if (dueNanos - wakeNanos < 0) {
+                    changed.signal();
+                }
             }
             return () -> forget(due);
         } finally {
@@ -191,7 +199,9 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private boolean isIdle() {
         lock.lock();
         try {
-            return !closed && tasks.isEmpty();
+            return !closed
+                    && tasks.isEmpty()
+                    && (timers.isEmpty() || timers.first().dueNanos - System.nanoTime() > 0);
         } finally {
             lock.unlock();
         }
@@ -233,10 +243,9 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         lock.lock();
         try {
             while (!closed && tasks.isEmpty()) {
-                long waitNanos =
-                        timers.isEmpty()
-                                ? Long.MAX_VALUE
-                                : timers.first().dueNanos - System.nanoTime();
+                long now = System.nanoTime();
+                long waitNanos = timers.isEmpty() ? IDLE_NANOS : timers.first().dueNanos - now;
+                wakeNanos = now + waitNanos;
                 if (waitNanos <= 0) {
                     return true;
                 }

@@ -1,13 +1,11 @@
 package tocsin.loop;
 
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// A [BlockingScheduler] on daemon threads and the system's clock.
 final class PlatformScheduler implements BlockingScheduler {
@@ -34,11 +32,15 @@ final class PlatformScheduler implements BlockingScheduler {
         if (!timeout.isPositive()) {
             return event.isDone();
         }
+        // Most waits time out, and `get` would fill in a stack trace for each. Completing the
+        // second future keeps a long-lived event from collecting listeners.
+        var woken = new CountDownLatch(1);
+        var ended = new CompletableFuture<Boolean>();
+        var _ = CompletableFuture.anyOf(event, ended).whenComplete((_, _) -> woken.countDown());
         try {
-            event.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (ExecutionException | CancellationException | TimeoutException e) {
-            return event.isDone();
+            return woken.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } finally {
+            ended.complete(true);
         }
     }
 

@@ -175,6 +175,9 @@ public final class MemoryPool {
     /// Returns and forgets the owners that were rejected since the last call, largest first. Long
     /// names are truncated.
     public List<String> drainOffenders() {
+        if (offenders.isEmpty()) {
+            return List.of();
+        }
         var sizes = new TreeMap<String, Long>();
         offenders.forEach(owner -> sizes.put(owner, usedBy(owner)));
         offenders.removeAll(sizes.keySet());

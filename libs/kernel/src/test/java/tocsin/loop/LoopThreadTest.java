@@ -273,4 +273,17 @@ class LoopThreadTest {
             throw new AssertionError(e);
         }
     }
+
+    @Test
+    void anEarlierTimerWakesALoopThatWaitsForALaterOne() {
+        try (var loop = new LoopThread("test", 10)) {
+            loop.after(Duration.ofHours(1), () -> {});
+            for (int i = 0; i < 20; i++) {
+                var fired = new CompletableFuture<Boolean>();
+                loop.after(Duration.ofMillis(1), () -> {}).cancel();
+                loop.after(Duration.ofMillis(3), () -> fired.complete(true));
+                assertThat(fired).succeedsWithin(Duration.ofSeconds(30));
+            }
+        }
+    }
 }

@@ -83,6 +83,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
     private long nextIndirectCopyNanos;
     private volatile boolean settled;
+    private volatile CompletableFuture<Boolean> woken = new CompletableFuture<>();
     private volatile long incompleteNanos;
 
     /// When the last peer was lost before this member had caught up.
@@ -179,6 +180,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                             .thenApplyAsync(server::handle, workers));
         }
         workers.onClose(() -> client.retainFor(Set.of()));
+        workers.onClose(this::wake);
         Runnable copySamples =
                 workers.onDemand("copy recent samples", this::lacksSamples, this::fillGaps);
         Runnable copyBlocks = workers.onDemand("copy blocks", blocks::hasWork, blocks::copyAll);
@@ -187,6 +189,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                 settings.retryInterval(),
                 () -> true,
                 () -> {
+                    awaitChange();
                     followMembership();
                     copySamples.run();
                     copyBlocks.run();
@@ -217,6 +220,20 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         return log.isFollowedBy(Math.max(expected, client.peers().size()));
     }
 
+    /// Looks at the peers now. Call it when the membership changes, which a member with nothing to
+    /// copy would otherwise notice up to a poll interval later. It does not block.
+    public void wake() {
+        woken.complete(true);
+    }
+
+    private void awaitChange() throws InterruptedException {
+        if (settled && !lacksSamples() && !blocks.hasWork() && !woken.isDone()) {
+            local.scheduler().await(woken, settings.pollInterval());
+        }
+        woken = new CompletableFuture<>();
+        workers.checkRunning();
+    }
+
     private void followMembership() {
         membership.lock();
         try {
@@ -243,7 +260,15 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                 "stream from " + peer,
                 Duration.ZERO,
                 () -> stream.equals(streams.get(peer)),
-                () -> stream.poll(needsRecordedSeries()));
+                () -> {
+                    try {
+                        stream.poll(needsRecordedSeries());
+                    } finally {
+                        if (stream.gap().need() != Need.NOTHING) {
+                            wake();
+                        }
+                    }
+                });
     }
 
     /// The lost peer's last batches may have reached only one of the others.

@@ -13,6 +13,8 @@ import tocsin.mesh.swim.Network;
 import tocsin.mesh.swim.Observer;
 import tocsin.mesh.swim.Swim;
 import tocsin.mesh.swim.SwimTiming;
+import tocsin.replica.Codec;
+import tocsin.replica.MapSchema;
 import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
@@ -48,6 +50,57 @@ final class IdleMeshTest {
                             .put(name, new Register.Value(1, name));
         }
         assertThat(timersOfAMemberInASecond()).isBetween(1.0, 1.1);
+    }
+
+    @Test
+    void anUnusedMapIsRarelyComparedButItsFirstEntryIsRepairedAsSoonAsAny() {
+        var random = new SplittableRandom(1);
+        var network = new SimNetwork(time, random.split());
+        var maps =
+                MEMBERS.stream()
+                        .map(name ->
+                                new Mesh(
+                                                network.plug(name, time),
+                                                new SimDisk(time, random.split()),
+                                                MeshTiming.defaults(),
+                                                new PrometheusRegistry())
+                                        .open(new OfAFeature(new Register().keys()), time))
+                        .toList();
+        time.advance(Duration.ofSeconds(10));
+        long before = network.bytes();
+        time.advance(Duration.ofSeconds(51));
+        assertThat(network.bytes()).isEqualTo(before);
+
+        // The write reaches only the member with the higher name, which seldom starts a comparison.
+        network.cut("c:1", "a:1");
+        var _ = maps.getLast().put("key", "value");
+        time.advance(Duration.ofSeconds(1));
+        network.unplug("c:1");
+        assertThat(maps.getFirst().get("key")).isEmpty();
+        time.advance(Duration.ofSeconds(5));
+        assertThat(maps.getFirst().get("key")).hasValue("value");
+    }
+
+    private record OfAFeature(Codec<String> keys) implements MapSchema<String, String> {
+        @Override
+        public String name() {
+            return "feature";
+        }
+
+        @Override
+        public Codec<String> values() {
+            return keys;
+        }
+
+        @Override
+        public Instant expiresAt(String key, String value) {
+            return Instant.MAX;
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return false;
+        }
     }
 
     @Test

@@ -65,6 +65,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     private boolean started;
     private boolean stopped;
     private boolean polling;
+    private EventLoop.Timer nextPoll = () -> {};
     private boolean refreshScheduled;
 
     ScheduledEngine(RuleManager.Surroundings around, RuleContext context, SampleCoverage coverage) {
@@ -114,16 +115,25 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 });
     }
 
-    /// Repeats only while there are peers; a change of membership starts it again.
+    /// Repeats only while there are peers; a change of membership starts it again. Without groups,
+    /// no ownership depends on it, so it is rare once the samples are complete.
     private void poll() {
         if (stopped) {
             return;
         }
         members.advertise();
         drift.check();
-        polling = members.live().size() > 1;
-        if (polling) {
-            context.loop().after(context.timing().pollInterval(), this::poll);
+        nextPoll.cancel();
+        boolean hasPeers = members.live().size() > 1;
+        polling = hasPeers && (!groups.isEmpty() || members.completeSince() != SampleCoverage.ALL);
+        if (hasPeers) {
+            nextPoll =
+                    context.loop()
+                            .after(
+                                    polling
+                                            ? context.timing().pollInterval()
+                                            : context.timing().driftLogDelay(),
+                                    this::poll);
         }
     }
 
@@ -159,7 +169,13 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
 
     @Override
     public void routingLoaded(long hash) {
-        context.loop().surely(() -> members.routingLoaded(hash));
+        context.loop()
+                .surely(() -> {
+                    members.routingLoaded(hash);
+                    if (!polling) {
+                        poll();
+                    }
+                });
     }
 
     @Override

@@ -95,7 +95,7 @@ final class SilencePosts {
     }
 
     private PostedSilence silence(Instant now, Predicate<String> names) {
-        Instant end = endsAt.orElse(Instant.parse("0001-01-01T00:00:00Z"));
+        Instant end = endsAt.orElse(Timestamps.UNSET);
         if (startsAt.isPresent() && !startsAt.get().isBefore(end)) {
             throw ApiException.handler(
                     400, "Failed to create silence: start time must be before end time");

@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
 final class Timestamps {
     private static final Pattern TIME =
             Pattern.compile(
-                    "(?<date>[+-]?\\d{4,9}-\\d\\d-\\d\\d)(?:(?:T|"
+                    "(?<year>\\d{4}|\\+\\d{5,9}|-\\d{4,9})-(?<month>\\d\\d)-(?<day>\\d\\d)(?:(?:T|"
                         + " +)(?<hour>\\d\\d?):(?<minute>\\d\\d)"
                         + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d*))?)?"
                         + "(?:Z|(?<sign>[+-])(?<offsetHour>[01]\\d|2[0-4])"
                         + "(?::?(?<offsetMinute>[0-5]\\d|60)(?::(?<offsetSecond>[0-5]\\d))?)?)?)?",
                     Pattern.CASE_INSENSITIVE);
-    private static final Instant UNSET = Instant.parse("0001-01-01T00:00:00Z");
+    static final Instant UNSET = Instant.parse("0001-01-01T00:00:00Z");
 
     private Timestamps() {}
 
@@ -69,7 +69,7 @@ final class Timestamps {
         }
         String nanos = Objects.requireNonNullElse(parts.group("fraction"), "") + "000000000";
         LocalDateTime local =
-                LocalDate.parse(parts.group("date"))
+                LocalDate.of(number(parts, "year"), number(parts, "month"), number(parts, "day"))
                         .atTime(
                                 number(parts, "hour"),
                                 number(parts, "minute"),

@@ -199,6 +199,11 @@ public final class MeshPart {
         return links.self();
     }
 
+    /// Adds a listener for changes of the live peers. It must not block.
+    public void watchPeers(Runnable listener) {
+        links.watch(listener);
+    }
+
     /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
     public Optional<PeerChannel> channel(String capability, Lane lane) {
         return connection.channel(capability, lane);

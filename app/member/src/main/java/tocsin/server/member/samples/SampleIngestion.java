@@ -82,6 +82,7 @@ public final class SampleIngestion implements SampleCoverage {
                         .withListener(rejections);
         receiver = settings.zerosAtStarts() ? plain.withZerosAtStarts() : plain;
         replication = replicate(member, store, mesh, environment);
+        replication.ifPresent(each -> mesh.watchPeers(each::wake));
         if (member.cluster().peers().isEmpty()) {
             membershipSettled();
         }
