@@ -8,6 +8,7 @@ import jakarta.ws.rs.Path;
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.web.Role;
+import tocsin.server.api.alertmanager.SilencePostHandler;
 import tocsin.server.fixture.ServerClasses;
 import tocsin.server.http.Roles;
 
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Lists the role of every Jersey endpoint that is not a `GET` for viewers. `AlertPostHandlerTest`
-/// and `QueryHandlersTest` cover the endpoints outside Jersey.
+/// and `QueryHandlersTest` cover the other endpoints outside Jersey.
 class EndpointRolesTest {
     private static final String NEEDED =
             """
@@ -77,7 +78,6 @@ class EndpointRolesTest {
             POST /api/v1/read viewer
             POST /api/v1/series viewer
             POST /api/v1/write sender
-            POST /api/v2/silences editor
             POST /mimir/api/v1/alerts admin
             POST /mimir/prometheus/config/v1/rules/{namespace} editor
             POST /notebooks/text viewer
@@ -131,5 +131,10 @@ class EndpointRolesTest {
                 found.add(http.value() + " " + path + " " + needed.word());
             }
         }
+    }
+
+    @Test
+    void creatingASilenceNeedsAnEditor() {
+        assertThat(new SilencePostHandler(null, _ -> true).route().role()).isEqualTo(Role.EDITOR);
     }
 }

@@ -20,6 +20,7 @@ import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.Conventions;
 import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.api.alertmanager.SilencePostHandler;
 import tocsin.server.api.alertmanager.SilenceResource;
 import tocsin.server.api.alertmanager.SilencesResource;
 import tocsin.server.api.alertmanager.StatusResource;
@@ -79,7 +80,8 @@ class CliTest {
                                         AlertBounds.NONE,
                                         AlertPool.small(),
                                         new ApiMetrics(metrics)),
-                                new SilencesResource(alerting, matchers, parser::accepts),
+                                new SilencesResource(alerting, matchers),
+                                new SilencePostHandler(alerting, parser::accepts),
                                 new SilenceResource(alerting),
                                 new StatusResource(alerting, () -> cluster, matchers, "0.34.0")),
                         metrics);

@@ -33,6 +33,7 @@ import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.Conventions;
 import tocsin.server.api.alertmanager.GroupsResource;
+import tocsin.server.api.alertmanager.SilencePostHandler;
 import tocsin.server.api.alertmanager.SilenceResource;
 import tocsin.server.api.alertmanager.SilencesResource;
 import tocsin.server.api.alertmanager.StatusResource;
@@ -318,7 +319,8 @@ record HttpRoutes(
                         member.pipeline().pipeline().pool(),
                         metrics));
         pages.add(new GroupsResource(alerting, matchers));
-        pages.add(new SilencesResource(alerting, matchers, parser::accepts));
+        pages.add(new SilencesResource(alerting, matchers));
+        pages.add(new SilencePostHandler(alerting, parser::accepts));
         pages.add(new SilenceResource(alerting));
         pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
         pages.add(new PolicyResource(silences()));

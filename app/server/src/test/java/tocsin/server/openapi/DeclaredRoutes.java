@@ -31,13 +31,16 @@ final class DeclaredRoutes {
     /// All are confined, which [TeamIsolationTest] checks.
     private static final Map<String, List<String>> FAST_PATHS =
             Map.of(
-                    "AlertPostHandler", List.of("POST /api/v2/alerts"),
+                    "AlertPostHandler",
+                    List.of("POST /api/v2/alerts"),
+                    "SilencePostHandler",
+                    List.of("POST /api/v2/silences"),
                     "QueryHandlers",
-                            List.of(
-                                    "GET /api/v1/query",
-                                    "POST /api/v1/query",
-                                    "GET /api/v1/query_range",
-                                    "POST /api/v1/query_range"));
+                    List.of(
+                            "GET /api/v1/query",
+                            "POST /api/v1/query",
+                            "GET /api/v1/query_range",
+                            "POST /api/v1/query_range"));
 
     private DeclaredRoutes() {}
 

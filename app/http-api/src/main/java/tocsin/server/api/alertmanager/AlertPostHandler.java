@@ -2,8 +2,6 @@ package tocsin.server.api.alertmanager;
 
 import jakarta.ws.rs.core.Response;
 
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +12,6 @@ import tocsin.config.web.Role;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
-import tocsin.server.http.FastPathHandler;
 import tocsin.server.http.Scoping;
 
 import java.io.IOException;
@@ -25,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /// `POST /api/v2/alerts`.
-public final class AlertPostHandler implements FastPathHandler {
+public final class AlertPostHandler implements PostHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AlertPostHandler.class);
     static final String PATH = "/api/v2/alerts";
     private static final Route ROUTE =
@@ -65,17 +62,6 @@ public final class AlertPostHandler implements FastPathHandler {
     @Override
     public Route route() {
         return ROUTE;
-    }
-
-    @Override
-    public void checkHeaders(HttpFields request) {
-        Conventions.checkAccept(String.join(",", request.getValuesList(HttpHeader.ACCEPT)));
-        Conventions.checkContentType(request.get(HttpHeader.CONTENT_TYPE));
-    }
-
-    @Override
-    public void addHeaders(HttpFields request, HttpFields.Mutable response) {
-        Conventions.addHeaders(request.contains(HttpHeader.ORIGIN), response::put);
     }
 
     /// Stores the valid alerts and reports the others. Lack of capacity is a 503, so that the

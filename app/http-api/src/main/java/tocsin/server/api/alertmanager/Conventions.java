@@ -35,8 +35,15 @@ public final class Conventions
 
     @Override
     public Response answer(Problem problem) {
-        // Jersey lists only its own methods, and does not serve this POST.
-        if (problem.status() == 405 && problem.path().matches(AlertPostHandler.PATH + "/?")) {
+        // Jersey lists only its own methods, and does not serve these POSTs.
+        if (problem.status() == 405
+                && problem.path()
+                        .matches(
+                                "("
+                                        + AlertPostHandler.PATH
+                                        + "|"
+                                        + SilencePostHandler.PATH
+                                        + ")/?")) {
             return format(
                     new Problem(
                             405,

@@ -1,43 +1,33 @@
 package tocsin.server.api.alertmanager;
 
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
-import tocsin.server.http.Caller;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/// `GET` and `POST /api/v2/silences`.
+/// `GET /api/v2/silences`.
 @Path("/api/v2/silences")
 @Scoped(Scoping.CONFINED)
 public final class SilencesResource {
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
-    private final Predicate<String> names;
 
     /// Creates the resource.
     ///
     /// @param matchers parses one matcher, or throws IllegalArgumentException
-    /// @param names accepts valid label names
-    public SilencesResource(
-            Alerting alerting, Function<String, Matcher> matchers, Predicate<String> names) {
+    public SilencesResource(Alerting alerting, Function<String, Matcher> matchers) {
         this.alerting = alerting;
         this.matchers = matchers;
-        this.names = names;
     }
 
     /// Lists silences, active ones first. A silence must contain each filter as one of its
@@ -75,22 +65,6 @@ public final class SilencesResource {
             case "active" -> 0;
             case "pending" -> 1;
             default -> 2;
-        };
-    }
-
-    /// Creates or updates a silence.
-    @POST
-    public Response post(InputStream body) throws IOException, InterruptedException {
-        var posted = SilencePosts.read(body, alerting.now(), names);
-        return switch (alerting.putSilence(SilenceAuthors.fromApi(posted, Caller.current()))) {
-            case SilenceAnswer.Stored(String id) ->
-                    ViewWriter.answer(writer -> {
-                        writer.json().writeStartObject();
-                        writer.json().writeStringField("silenceID", id);
-                        writer.json().writeEndObject();
-                    });
-            case SilenceAnswer.Unknown() -> throw ApiException.handler(404, "silence not found");
-            case SilenceAnswer.Invalid(String reason) -> throw ApiException.handler(400, reason);
         };
     }
 }

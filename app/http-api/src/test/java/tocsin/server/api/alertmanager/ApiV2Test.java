@@ -64,8 +64,8 @@ class ApiV2Test {
                                         AlertPool.small(),
                                         received),
                                 new GroupsResource(alerting, ApiV2Test::matcher),
-                                new SilencesResource(
-                                        alerting, ApiV2Test::matcher, LabelNames::isUtf8),
+                                new SilencesResource(alerting, ApiV2Test::matcher),
+                                new SilencePostHandler(alerting, LabelNames::isUtf8),
                                 new SilenceResource(alerting),
                                 new StatusResource(
                                         alerting,
