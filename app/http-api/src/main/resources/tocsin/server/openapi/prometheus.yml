@@ -727,7 +727,8 @@ components:
         interval: {type: number}
         limit: {type: integer}
         evaluationTime: {type: number}
-        lastEvaluation: {type: string, format: date-time}
+        lastEvaluation: {type: string, format: date-time, description: When the last evaluation began.}
+        lastScheduled: {type: string, format: date-time, description: The time that it was scheduled for.}
         rules: {type: array, items: {$ref: "#/components/schemas/Rule"}}
     Rule:
       type: object
@@ -739,7 +740,8 @@ components:
         health: {type: string}
         lastError: {type: string}
         evaluationTime: {type: number}
-        lastEvaluation: {type: string, format: date-time}
+        lastEvaluation: {type: string, format: date-time, description: When the last evaluation began.}
+        lastScheduled: {type: string, format: date-time, description: The time that it was scheduled for.}
         labels: {$ref: "#/components/schemas/Labels"}
         annotations: {$ref: "#/components/schemas/Labels"}
         state: {type: string}

@@ -121,7 +121,7 @@ record OverloadRun(
         return Http.get(cluster.member(0).uri("/api/v1/rules?exclude_alerts=true"))
                 .required()
                 .json()
-                .findValuesAsText("lastEvaluation")
+                .findValuesAsText("lastScheduled")
                 .stream()
                 .allMatch(last -> Instant.parse(last).isAfter(time));
     }

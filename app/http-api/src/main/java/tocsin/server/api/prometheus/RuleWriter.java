@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Writes rules as JSON.
 final class RuleWriter {
@@ -35,14 +36,48 @@ final class RuleWriter {
                 case RuleSpec.Alerting spec -> alerting(json, rule, spec, withoutAlerts);
                 case RuleSpec.Recording spec -> recording(json, rule, spec);
             }
+            lastEvaluation(
+                    json,
+                    rule.lastEvaluation(),
+                    slot -> startedHere(rule, slot).or(() -> started(group, slot)));
+            json.writeStringField(
+                    "type", rule.spec() instanceof RuleSpec.Alerting ? "alerting" : "recording");
             json.writeEndObject();
         }
         json.writeEndArray();
         seconds(json, "interval", group.interval());
         json.writeNumberField("limit", group.spec().limit());
         seconds(json, "evaluationTime", group.lastDuration());
-        json.writeStringField("lastEvaluation", time(group.lastEvaluation()));
+        lastEvaluation(json, group.lastEvaluation(), slot -> started(group, slot));
         json.writeEndObject();
+    }
+
+    /// Prometheus reports when an evaluation began. Here that is a settle time after the time that
+    /// it was scheduled for, which its results have.
+    private static void lastEvaluation(
+            JsonGenerator json, Optional<Instant> slot, Function<Instant, Optional<Instant>> start)
+            throws IOException {
+        json.writeStringField("lastEvaluation", time(slot.flatMap(start).or(() -> slot)));
+        json.writeStringField("lastScheduled", time(slot));
+    }
+
+    /// When an evaluation began on the group's owner, or else on this member.
+    private static Optional<Instant> started(RuleGroupView group, Instant slot) {
+        return group.ticks().stream()
+                .filter(tick -> tick.slot().equals(slot))
+                .findFirst()
+                .map(tick -> slot.plus(tick.lateness()))
+                .or(() ->
+                        group.rules().stream()
+                                .flatMap(rule -> startedHere(rule, slot).stream())
+                                .findFirst());
+    }
+
+    private static Optional<Instant> startedHere(RuleView rule, Instant slot) {
+        return rule.history().evaluations().stream()
+                .filter(each -> each.due().equals(slot))
+                .findFirst()
+                .map(RuleGroupView.EvaluationView::started);
     }
 
     private static void alerting(
@@ -63,7 +98,7 @@ final class RuleWriter {
         } else {
             alerts(json, rule.alerts());
         }
-        end(json, rule, "alerting");
+        outcome(json, rule);
     }
 
     private static void recording(JsonGenerator json, RuleView rule, RuleSpec.Recording spec)
@@ -72,17 +107,15 @@ final class RuleWriter {
         json.writeStringField("query", rule.query());
         json.writeFieldName("labels");
         texts(json, spec.labels());
-        end(json, rule, "recording");
+        outcome(json, rule);
     }
 
-    private static void end(JsonGenerator json, RuleView rule, String type) throws IOException {
+    private static void outcome(JsonGenerator json, RuleView rule) throws IOException {
         json.writeStringField("health", rule.health());
         if (!rule.lastError().isEmpty()) {
             json.writeStringField("lastError", rule.lastError());
         }
         seconds(json, "evaluationTime", rule.lastDuration());
-        json.writeStringField("lastEvaluation", time(rule.lastEvaluation()));
-        json.writeStringField("type", type);
     }
 
     static void alerts(JsonGenerator json, List<RuleAlert> alerts) throws IOException {

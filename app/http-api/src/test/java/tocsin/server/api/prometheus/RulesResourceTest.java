@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.promql.parse.Parser;
+import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
@@ -21,16 +22,19 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.StringJoiner;
 
@@ -197,5 +201,61 @@ final class RulesResourceTest {
                 data("group_limit=2&group_next_token=" + first.get("groupNextToken").asText());
         assertThat(summary(last)).isEqualTo("b.yml/one: job:rate Down");
         assertThat(last.has("groupNextToken")).isFalse();
+    }
+
+    /// The owner began 13 s after the scheduled time. This member ran the recording rule itself.
+    @Test
+    void theLastEvaluationIsWhenItBeganOnWhicheverMemberRanIt() throws Exception {
+        Instant slot = Instant.parse("2026-01-01T12:00:00Z");
+        var here =
+                new RuleGroupView.EvaluationView(
+                        slot, slot.plusSeconds(14), Duration.ZERO, OptionalLong.empty(), 0, "", "");
+        var tick =
+                new RuleGroupMark.Tick(
+                        slot,
+                        "b",
+                        Duration.ofSeconds(13),
+                        Duration.ZERO,
+                        0,
+                        RuleGroupMark.Kind.IN_TIME);
+        RuleGroupSpec spec = GROUPS.getFirst().spec();
+        List<RuleView> rules =
+                spec.rules().stream()
+                        .map(rule ->
+                                new RuleView(
+                                        rule,
+                                        "",
+                                        "inactive",
+                                        "ok",
+                                        "",
+                                        Optional.of(slot),
+                                        Duration.ZERO,
+                                        List.of(),
+                                        new RuleGroupView.History(
+                                                rule instanceof RuleSpec.Recording
+                                                        ? List.of(here)
+                                                        : List.of(),
+                                                false,
+                                                Optional.empty())))
+                        .toList();
+        var mapper = new ObjectMapper();
+        var text = new StringWriter();
+        try (var json = mapper.createGenerator(text)) {
+            RuleWriter.group(
+                    json,
+                    new RuleGroupView(
+                            spec,
+                            Duration.ofSeconds(5),
+                            rules,
+                            Optional.of(slot),
+                            Duration.ZERO,
+                            List.of(tick)),
+                    false);
+        }
+        JsonNode group = mapper.readTree(text.toString());
+        assertThat(group.findValuesAsText("lastEvaluation"))
+                .map(Instant::parse)
+                .containsExactly(slot.plusSeconds(13), slot.plusSeconds(14), slot.plusSeconds(13));
+        assertThat(group.findValuesAsText("lastScheduled")).containsOnly(slot.toString());
     }
 }

@@ -98,7 +98,12 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
                         Optional.of(group.path("eval_delay"))
                                 .filter(JsonNode::isNumber)
                                 .map(ServerClient::seconds),
-                        time(group.path("lastEvaluation"))),
+                        // Another Tocsin starts late by its settle time, which is no offset.
+                        time(
+                                group.path(
+                                        group.has("lastScheduled")
+                                                ? "lastScheduled"
+                                                : "lastEvaluation"))),
                 rule.path("query").asText(),
                 seconds(rule.path("duration")),
                 seconds(
