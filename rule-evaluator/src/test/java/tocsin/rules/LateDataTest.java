@@ -239,6 +239,69 @@ class LateDataTest {
         assertThat(pages()).containsExactly("150-210");
     }
 
+    /// A job pushes 50 each second, and exits after a last value at 121 s.
+    private void runJob(double lastValue) {
+        for (long second = 0; second <= 121; second++) {
+            push(LOAD, 1_000 * second, second < 121 ? 50 : lastValue, 1_000 * second);
+            push(REQUESTS, 1_000 * second, 50.0 * second, 1_000 * second);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{alert: High, expr: load > 10}",
+                "{alert: High, expr: sum(load) > 10, for: 30s}",
+                "{alert: High, expr: load > 10 and requests}",
+                "{alert: High, expr: load offset 1m > 10}",
+                "{alert: High, expr: 'last_over_time(load[1h]) > 10'}",
+                "{record: total, expr: sum(load)}, {alert: High, expr: total > 10}"
+            })
+    void anAlertThatTheLastSampleOfAJobEndsIsNotHeld(String rules) {
+        runJob(0);
+        load(rules);
+        passUntil(900);
+        assertThat(cluster.pager.pages())
+                .singleElement()
+                .satisfies(page -> assertThat(page.resolved).isBefore(page.end.plusSeconds(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "50 | {alert: High, expr: load > 10}",
+                "50 | {alert: High, expr: 'last_over_time(load[2s]) > 10'}",
+                "50 | {alert: High, expr: 'rate(requests[20s]) > 49'}",
+                "50 | {record: a, expr: sum(requests)}, {alert: High, expr: 'a and irate(a[1m]) >"
+                        + " 49'}",
+                "0 | {alert: High, expr: 'avg_over_time(load[20s]) > 49'}",
+                "0 | {alert: High, expr: load > 10, keep_firing_for: 1m}"
+            })
+    void anAlertThatTheMissingSamplesOfAJobMayEndIsHeld(double lastValue, String rules) {
+        runJob(lastValue);
+        load(rules);
+        passUntil(900);
+        assertThat(cluster.pager.pages())
+                .singleElement()
+                .satisfies(page -> assertThat(page.resolved).isAfter(page.end.plusSeconds(280)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 6, 14})
+    void theRepeatsOfAResolutionEndInItsFifteenthMinuteWhateverTheSettleTime(int age) {
+        for (long second = 0; second < 1400; second += 15) {
+            push(LOAD, 1_000 * second, second < 150 ? 1 : 0, 1_000 * (second + age));
+        }
+        member.load(
+                "rules.yml",
+                "groups: [{name: g, interval: 30s, rules: [{alert: High, expr: load == 1}]}]");
+        passUntil(1400);
+        Alert last = cluster.sent.getLast();
+        assertThat(Duration.between(last.endsAt(), last.updatedAt()))
+                .isEqualTo(Duration.ofSeconds(870));
+    }
+
     @Test
     void aNewPodHoldsNoAlert() {
         cluster.scrape(LOAD, high(0, 300), PUNCTUAL);

@@ -44,6 +44,7 @@ final class TenantInputsTest {
                                 load.reads().getFirst(),
                                 20_000,
                                 20_000,
+                                0,
                                 series -> series.equals(stored) ? Lateness.BEHIND : Lateness.NONE))
                 .containsExactly(
                         new InputSeries(

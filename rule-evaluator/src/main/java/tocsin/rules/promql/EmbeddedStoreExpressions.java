@@ -122,7 +122,8 @@ public final class EmbeddedStoreExpressions implements Expressions {
                                             read.matchers(),
                                             read.offset(),
                                             read.reach() - read.offset(),
-                                            read.reach() + (read.looksBack() ? lookback : 0)))
+                                            read.reach() + (read.looksBack() ? lookback : 0),
+                                            read.newestOnly()))
                             .toList();
         }
 
@@ -170,11 +171,12 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
         @Override
         public List<InputSeries> inputs(
-                Read read, long since, long at, Function<Labels, Lateness> lateness)
+                Read read, long since, long at, long freshFor, Function<Labels, Lateness> lateness)
                 throws EvaluationException {
             long horizon = Math.max(engine.lookback().toMillis(), tolerance().toMillis());
             long end = at - read.offset();
             long from = since - read.offset() - horizon;
+            long freshAfter = Math.max(end - freshFor, at - read.reach());
             var found = new ArrayList<InputSeries>();
             var samples = new SampleBuffer();
             try (SeriesSource.Selector selector = engine.source().prepare(read.matchers())) {
@@ -182,13 +184,15 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     samples.clear();
                     // The older samples give the interval of a series that is leaving the lookback.
                     series.read(from - horizon, end, samples);
-                    if (samples.size() > 0 && samples.timestamp(samples.size() - 1) > from) {
+                    long newest =
+                            samples.size() == 0 ? from : samples.timestamp(samples.size() - 1);
+                    if (newest > from) {
                         found.add(
                                 new SeriesLag(samples)
                                         .describe(
                                                 series.labels(),
                                                 lateness.apply(series.storedLabels()),
-                                                end,
+                                                newest > freshAfter ? newest : end,
                                                 read.offset(),
                                                 Math.min(read.range(), horizon)));
                     }

@@ -22,7 +22,13 @@ public final class Selectors {
     /// @param offset the end of the range
     /// @param reach its start, without the lookback
     /// @param looksBack whether the lookback extends it
-    record Read(List<Matcher> matchers, long offset, long reach, boolean looksBack) {}
+    /// @param newestOnly whether only the newest sample of each series counts
+    record Read(
+            List<Matcher> matchers,
+            long offset,
+            long reach,
+            boolean looksBack,
+            boolean newestOnly) {}
 
     /// The matchers of each selector, from left to right.
     public static List<List<Matcher>> of(Expr expr) {
@@ -61,25 +67,32 @@ public final class Selectors {
         Consumer<Expr> visit = child -> collect(child, offset, range, into);
         switch (expr) {
             case Expr.NumberLiteral _, Expr.StringLiteral _ -> {}
-            case Expr.VectorSelector selector -> into.add(read(selector, offset, range, true));
+            case Expr.VectorSelector selector ->
+                    into.add(read(selector, offset, range, true, range == 0));
             case Expr.MatrixSelector(var selector, var window) ->
                     into.add(
                             read(
                                     selector,
                                     offset,
                                     range + millis(window),
-                                    selector.extension() != Expr.Extension.NONE));
+                                    selector.extension() != Expr.Extension.NONE,
+                                    false));
             case Expr.Subquery subquery ->
                     collect(
                             subquery.inner(),
                             offset + offset(subquery.modifiers()),
                             range + millis(subquery.range()),
                             into);
+            case Expr.Call call
+                    when call.function().name().equals("last_over_time")
+                            && call.arguments().getFirst()
+                                    instanceof Expr.MatrixSelector(var selector, var window) ->
+                    into.add(read(selector, offset, range + millis(window), false, range == 0));
             case Expr.Call call -> {
                 call.arguments().forEach(visit);
                 if (call.function().name().equals("info")) {
                     // It joins with metrics that the expression does not name.
-                    into.add(new Read(List.of(), offset, offset + range, true));
+                    into.add(new Read(List.of(), offset, offset + range, true, false));
                 }
             }
             case Expr.Aggregate aggregate -> {
@@ -96,9 +109,13 @@ public final class Selectors {
     }
 
     private static Read read(
-            Expr.VectorSelector selector, long outerOffset, long range, boolean looksBack) {
+            Expr.VectorSelector selector,
+            long outerOffset,
+            long range,
+            boolean looksBack,
+            boolean newestOnly) {
         long offset = outerOffset + offset(selector.modifiers());
-        return new Read(selector.matchers(), offset, offset + range, looksBack);
+        return new Read(selector.matchers(), offset, offset + range, looksBack, newestOnly);
     }
 
     private static long offset(Expr.Modifiers modifiers) {

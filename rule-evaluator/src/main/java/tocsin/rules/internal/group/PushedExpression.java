@@ -32,7 +32,8 @@ public interface PushedExpression extends Expression {
     ///
     /// @param matchers empty if it may read any series
     /// @param range the length of its windows; 0 for an instant selector
-    record Read(List<Matcher> matchers, long offset, long range, long reach) {}
+    /// @param newestOnly whether only the newest sample of each series counts
+    record Read(List<Matcher> matchers, long offset, long range, long reach, boolean newestOnly) {}
 
     /// Evaluates a past time again, without cached results. Blocks.
     ///
@@ -44,9 +45,11 @@ public interface PushedExpression extends Expression {
 
     /// The series of one selector that were read around `since`, and their gaps up to `at`. Blocks.
     ///
+    /// @param freshFor a series is not overdue while the selector reads a sample younger than this
     /// @param lateness of a series, by its stored labels
     /// @throws EvaluationException if the storage fails
-    List<InputSeries> inputs(Read read, long since, long at, Function<Labels, Lateness> lateness)
+    List<InputSeries> inputs(
+            Read read, long since, long at, long freshFor, Function<Labels, Lateness> lateness)
             throws EvaluationException;
 
     /// The series of one selector whose samples for the evaluations from `since` to `at` are

@@ -38,7 +38,12 @@ public final class RuleIndex {
     /// A selector on which a rule's result depends.
     ///
     /// @param delay how long its samples can take to affect the rule, in milliseconds
-    public record Source(PushedExpression expression, PushedExpression.Read read, long delay) {
+    /// @param newestOnly whether only the newest sample counts, in every rule on the way
+    public record Source(
+            PushedExpression expression,
+            PushedExpression.Read read,
+            long delay,
+            boolean newestOnly) {
         public boolean readsAlerts() {
             return new SeriesName(SeriesName.ALERTS, "").isReadBy(read.matchers());
         }
@@ -117,7 +122,7 @@ public final class RuleIndex {
                 key -> {
                     var found = new ArrayList<Source>();
                     get(key).ifPresent(entry -> {
-                        addSources(rule, entry, 0, new HashSet<>(), found);
+                        addSources(rule, entry, 0, true, new HashSet<>(), found);
                         found.removeIf(source ->
                                 source.expression().equals(entry.expression())
                                         && source.expression().reportsAbsence());
@@ -127,20 +132,29 @@ public final class RuleIndex {
     }
 
     private void addSources(
-            Rule reader, Entry entry, long downstream, Set<String> seen, List<Source> into) {
-        if (!reader.sharesSeriesWith(entry.rule()) || !seen.add(entry.rule().key())) {
+            Rule reader,
+            Entry entry,
+            long downstream,
+            boolean newestOnly,
+            Set<Map.Entry<String, Boolean>> seen,
+            List<Source> into) {
+        if (!reader.sharesSeriesWith(entry.rule())
+                || !seen.add(Map.entry(entry.rule().key(), newestOnly))) {
             return;
         }
         long delay = downstream + entry.group().interval().toMillis();
         for (PushedExpression.Read read : entry.expression().reads()) {
             if (!read.matchers().isEmpty()) {
+                boolean newest = newestOnly && read.newestOnly();
                 into.add(
                         new Source(
                                 entry.expression(),
                                 withoutOtherTeams(read, reader, entry.rule()),
-                                delay));
+                                delay,
+                                newest));
                 recorders(read)
-                        .forEach(recorder -> addSources(reader, recorder, delay, seen, into));
+                        .forEach(recorder ->
+                                addSources(reader, recorder, delay, newest, seen, into));
             }
         }
     }
@@ -159,7 +173,8 @@ public final class RuleIndex {
                         .collect(Collectors.joining("|", "", "|"));
         var matchers = new ArrayList<>(read.matchers());
         matchers.add(Matcher.promql(MatchType.MATCHES, scope.label(), ownOrNone));
-        return new PushedExpression.Read(matchers, read.offset(), read.range(), read.reach());
+        return new PushedExpression.Read(
+                matchers, read.offset(), read.range(), read.reach(), read.newestOnly());
     }
 
     private List<Entry> recorders(PushedExpression.Read read) {

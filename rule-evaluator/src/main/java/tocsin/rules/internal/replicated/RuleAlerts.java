@@ -56,15 +56,32 @@ public final class RuleAlerts {
 
     /// Whether to send the alert: never while pending, immediately if it resolved since the last
     /// send, and otherwise after the resend delay.
-    public static boolean needsSending(RuleAlert alert, Instant at, Duration resendDelay) {
-        boolean due =
-                alert.lastSentAt().map(sent -> sent.plus(resendDelay).isBefore(at)).orElse(true);
+    ///
+    /// Receivers time the repeats of a resolution by their clocks, from the alert's end. So the
+    /// settle time counts towards the first repeat and towards the retention. With a 30 s interval,
+    /// repeats then run from 1:00 to 14:30. Only dropping the one at 15:00 would end them at 13:30,
+    /// which Prometheus's compliance suite counts as a missing repeat.
+    ///
+    /// @param start when the evaluation for `at` is meant to start
+    public static boolean needsSending(
+            RuleAlert alert, Instant at, Instant start, Duration resendDelay) {
+
         return switch (alert.state().orElse(null)) {
             case null -> false;
             case AlertState.Pending _ -> false;
-            case AlertState.Firing _ -> due;
-            case AlertState.Resolved resolved ->
-                    due || alert.lastSentAt().filter(resolved.resolvedAt()::isAfter).isPresent();
+            case AlertState.Firing _ ->
+                    alert.lastSentAt()
+                            .map(sent -> sent.plus(resendDelay).isBefore(at))
+                            .orElse(true);
+            case AlertState.Resolved resolved -> {
+                Instant end = resolved.resolvedAt();
+                Optional<Instant> sent = alert.lastSentAt().filter(last -> !last.isBefore(end));
+                yield sent.isEmpty()
+                        || (!start.isAfter(end.plus(AlertState.RESOLVED_RETENTION))
+                                && sent.get()
+                                        .plus(resendDelay)
+                                        .isBefore(sent.get().equals(end) ? start : at));
+            }
         };
     }
 }

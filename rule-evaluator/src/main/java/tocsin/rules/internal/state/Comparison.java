@@ -27,6 +27,7 @@ final class Comparison {
     private final AlertTimelines timelines;
     private final Rule rule;
     private final Sender.Situation situation;
+    private final Duration settle;
     private final Duration resendDelay;
     private final OverdueInputs inputs;
     private final AlertBatch batch;
@@ -41,6 +42,7 @@ final class Comparison {
             AlertTimelines timelines,
             Rule rule,
             Sender.Situation situation,
+            Duration settle,
             Duration resendDelay,
             LateSamples late,
             OverdueInputs inputs,
@@ -49,6 +51,7 @@ final class Comparison {
         this.timelines = timelines;
         this.rule = rule;
         this.situation = situation;
+        this.settle = settle;
         this.resendDelay = resendDelay;
         this.inputs = inputs;
         this.batch = batch;
@@ -187,6 +190,7 @@ final class Comparison {
             return entry.isOpen() && keepsAlive;
         }
         return (entry.isOpen() || alert.lastSentAt().isPresent())
-                && RuleAlerts.needsSending(alert, situation.at(), resendDelay);
+                && RuleAlerts.needsSending(
+                        alert, situation.at(), situation.at().plus(settle), resendDelay);
     }
 }
