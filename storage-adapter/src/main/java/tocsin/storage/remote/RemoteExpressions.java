@@ -199,11 +199,16 @@ public final class RemoteExpressions implements Expressions {
         if (dialect.language().readsLogs()) {
             return new OnLogs(text);
         }
+        boolean mayPassOn = dialect.language() == QueryLanguage.METRICSQL && selected.isEmpty();
+        // Printing would quote these names, which MetricsQL has always read without quotes.
+        if (mayPassOn && Parser.hasUnquotedUtf8Names(text)) {
+            return new Unparsed(text);
+        }
         Expr written;
         try {
             written = Parser.parse(text, syntax);
         } catch (IllegalArgumentException e) {
-            if (dialect.language() == QueryLanguage.METRICSQL && selected.isEmpty()) {
+            if (mayPassOn) {
                 return new Unparsed(text);
             }
             throw e;

@@ -278,4 +278,12 @@ class DialectsTest {
                 .isEqualTo(storage.expressionsOf(group(Optional.empty(), keys)))
                 .isNotEqualTo(storage);
     }
+
+    @Test
+    void namesWithDotsAreQuotedForPrometheusAndNotForVictoriaMetrics() throws Exception {
+        evaluate(QueryLanguage.METRICSQL, "sum(a.b) by (c.d)");
+        evaluate(QueryLanguage.PROMQL, "sum(a.b) by (c.d)");
+        assertThat(requests.getFirst()).contains("query=sum(a.b) by (c.d)&");
+        assertThat(requests.getLast()).contains("query=sum by (\"c.d\") ({__name__=\"a.b\"})&");
+    }
 }

@@ -23,7 +23,7 @@ public final class PlainRules {
     private static boolean parses(String expression) {
         try {
             var _ = Parser.parse(expression, ParserOptions.SERVER);
-            return true;
+            return !Parser.hasUnquotedUtf8Names(expression);
         } catch (IllegalArgumentException _) {
             return false;
         }

@@ -29,7 +29,7 @@ public final class SeriesNotation {
                     "stale|_(?:x\\d+)?|[+-]?(?:%1$sx\\d+|(?:%1$s|(?i:inf|nan))(?:[+-]%1$sx\\d+)?)"
                             .formatted(DECIMAL));
     private static final Pattern TAIL = Pattern.compile("^(?:([+-])(\\{\\{.*?}}))?(?:x(\\d+))?$");
-    private static final Pattern LABEL_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
+    private static final Pattern LABEL_NAME = Pattern.compile("[\\p{L}_][\\p{L}0-9_.]*");
 
     private final String text;
     private final Set<String> names = new HashSet<>();
@@ -67,7 +67,8 @@ public final class SeriesNotation {
     ///
     /// @throws IllegalArgumentException when they are not well formed
     public static Labels labels(String text) {
-        var notation = new SeriesNotation(text.strip().replaceFirst("^([\\w:]+)\\s+\\{", "$1{"));
+        var notation =
+                new SeriesNotation(text.strip().replaceFirst("^([\\p{L}\\w:.]+)\\s+\\{", "$1{"));
         Labels labels = notation.labels();
         if (notation.at < notation.text.length()) {
             throw notation.error("the end of the labels");

@@ -186,7 +186,7 @@ final class Lexer {
             string();
         } else if (isDigit(c) || (c == '.' && isDigit(next))) {
             value();
-        } else if (isAlpha(c) || c == ':') {
+        } else if (startsName() || c == ':') {
             word();
         } else {
             throw error(at, "unexpected character: " + quoted(at));
@@ -215,8 +215,43 @@ final class Lexer {
                 && (isAlphaNumeric(query.charAt(end)) || query.charAt(end) == ':')) {
             end++;
         }
-        String text = query.substring(at, end);
-        add(kind(text, end), text.length());
+        Kind kind = kind(query.substring(at, end), end);
+        int whole = endOfName(true);
+        // In `a > bool.5`, the dot begins a number.
+        boolean beforeNumber =
+                (kind == Kind.KEYWORD || kind == Kind.OPERATOR)
+                        && peek(end - at) == '.'
+                        && isDigit(peek(end - at + 1));
+        if (whole == end || beforeNumber) {
+            add(kind, end - at);
+        } else {
+            add(whole == endOfName(false) ? Kind.IDENTIFIER : Kind.METRIC_IDENTIFIER, whole - at);
+        }
+    }
+
+    private boolean startsName() {
+        return peek(0) == '_' || Character.isLetter(query.codePointAt(at));
+    }
+
+    /// A name may have dots and the letters of any script, but only ASCII digits.
+    private int endOfName(boolean withColons) {
+        int end = at;
+        while (end < query.length()) {
+            int c = query.codePointAt(end);
+            if (!(Character.isLetter(c)
+                    || isAlphaNumericAt(end)
+                    || c == '.'
+                    || (withColons && c == ':'))) {
+                break;
+            }
+            end += Character.charCount(c);
+        }
+        return end;
+    }
+
+    /// Whether Prometheus before 3.16 needs quotes around a name.
+    static boolean isUtf8Name(String name) {
+        return name.chars().anyMatch(c -> c == '.' || c > 0x7f);
     }
 
     private Kind kind(String text, int end) {
@@ -250,12 +285,8 @@ final class Lexer {
     private void inBraces() {
         char c = peek(0);
         char next = peek(1);
-        if (isAlpha(c)) {
-            int end = at;
-            while (end < query.length() && isAlphaNumeric(query.charAt(end))) {
-                end++;
-            }
-            add(Kind.IDENTIFIER, end - at);
+        if (startsName()) {
+            add(Kind.IDENTIFIER, endOfName(false) - at);
             return;
         }
         switch (c) {

@@ -65,6 +65,14 @@ public final class Parser {
         return expr;
     }
 
+    /// Whether a query has a name with dots or letters outside ASCII that is not in quotes.
+    public static boolean hasUnquotedUtf8Names(String query) {
+        return Lexer.read(query).tokens().stream()
+                .filter(token ->
+                        token.kind() == Kind.IDENTIFIER || token.kind() == Kind.METRIC_IDENTIFIER)
+                .anyMatch(token -> Lexer.isUtf8Name(token.text()));
+    }
+
     /// Parses a `match[]` selector.
     ///
     /// @throws ParseException if it is malformed

@@ -12,7 +12,7 @@ public record ParserOptions(
         boolean extendedSelectors,
         boolean fillModifiers) {
     /// The server's defaults.
-    public static final ParserOptions SERVER = new ParserOptions(false, true, false, false);
+    public static final ParserOptions SERVER = new ParserOptions(false, true, true, false);
 
     /// Everything.
     public static final ParserOptions ALL = new ParserOptions(true, true, true, true);

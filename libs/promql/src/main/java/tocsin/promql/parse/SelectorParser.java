@@ -39,7 +39,13 @@ final class SelectorParser {
             }
             matchers.add(Matcher.promql(MatchType.EQUAL, Labels.METRIC_NAME, name));
         }
-        return new VectorSelector(name, matchers, Modifiers.NONE, Extension.NONE, position);
+        // As a matcher, the name is printed in a form that every remote storage reads.
+        return new VectorSelector(
+                Lexer.isUtf8Name(name) ? "" : name,
+                matchers,
+                Modifiers.NONE,
+                Extension.NONE,
+                position);
     }
 
     private void matchers(List<Matcher> into) {

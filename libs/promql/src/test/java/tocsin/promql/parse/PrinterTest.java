@@ -36,4 +36,24 @@ final class PrinterTest {
         assertThat(Printer.print(Parser.parse(printed, ParserOptions.ALL))).isEqualTo(printed);
         assertThat(Pretty.print(Parser.parse(query, ParserOptions.ALL))).isEqualTo(printed);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    sum by (service.name) (queue.size) | sum by ("service.name") ({__name__="queue.size"})
+                    a{k8s.pod="x",größe="y"}           | a{"größe"="y","k8s.pod"="x"}
+                    a * on (b.c) group_left (δ) e      | a * on ("b.c") group_left ("δ") e
+                    rate(job:a.b[5m] smoothed)         | rate({__name__="job:a.b"}[5m] smoothed)
+                    count.5xx+inf.x+.5                 | {__name__="count.5xx"} + {__name__="inf.x"} + 0.5
+                    𠀀 or offset.ms                    | {__name__="𠀀"} or {__name__="offset.ms"}
+                    a > bool.5                         | a > bool 0.5
+                    a or.5*b                           | a or 0.5 * b
+                    anchored + smoothed + bitand       | anchored + smoothed + bitand
+                    """)
+    void namesNeedNoQuotesAndArePrintedForOlderServers(String query, String printed) {
+        assertThat(Printer.print(Parser.parse(query, ParserOptions.SERVER))).isEqualTo(printed);
+        assertThat(Parser.hasUnquotedUtf8Names(printed)).isFalse();
+    }
 }

@@ -14,7 +14,7 @@ public final class Features {
         return new ParserOptions(
                 named.contains("promql-experimental-functions"),
                 true,
-                named.contains("promql-extended-range-selectors"),
+                true,
                 named.contains("promql-binop-fill-modifiers"));
     }
 

@@ -30,7 +30,7 @@ public final class FeaturesResource {
                     + " labels_on_groups limit query_offset";
     private static final String LANGUAGE =
             "at_modifier bool by group_left group_right ignoring negative_offset offset on"
-                    + " per_query_lookback_delta subqueries without";
+                    + " per_query_lookback_delta subqueries unquoted_utf8_names without";
     private static final String TEMPLATES =
             "args externalURL first graphLink humanize humanize1024 humanizeDuration"
                     + " humanizePercentage humanizeTimestamp label match parseDuration pathPrefix"

@@ -77,7 +77,7 @@ public record MemberSettings(
             return new ParserOptions(
                     features.contains("promql-experimental-functions"),
                     true,
-                    features.contains("promql-extended-range-selectors"),
+                    true,
                     features.contains("promql-binop-fill-modifiers"));
         }
     }
