@@ -4,16 +4,20 @@ import com.google.common.net.PercentEscaper;
 
 import tocsin.duration.internal.FractionalDuration;
 import tocsin.gotemplate.Escapes;
+import tocsin.gotemplate.Humanize;
 import tocsin.gotemplate.TextFunctions;
 import tocsin.gotemplate.value.FunctionException;
 import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
+import tocsin.gotemplate.value.Layouts;
 import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 import tocsin.rules.ExpressionLink;
 import tocsin.rules.internal.group.AlertVariables;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,10 +27,12 @@ import java.util.stream.Stream;
 
 /// The variables and functions that vmalert adds to Prometheus's templates.
 final class VmalertTemplates {
-    static final String PREAMBLE = "{{$expr := .Expr}}{{$for := .For}}{{$activeAt := .ActiveAt}}";
+    static final String PREAMBLE =
+            "{{$expr := .Expr}}{{$for := .For}}{{$activeAt := .ActiveAt}}{{$interval :="
+                    + " .Interval}}";
 
     private static final Pattern VARIABLE =
-            Pattern.compile("(\\$(expr|for|activeAt)|\\.(Expr|For|ActiveAt))\\b");
+            Pattern.compile("(\\$(expr|for|activeAt|interval)|\\.(Expr|For|ActiveAt|Interval))\\b");
     private static final GoType DATA =
             GoType.struct(
                             "alert",
@@ -37,7 +43,8 @@ final class VmalertTemplates {
                                     "Value",
                                     "Expr",
                                     "For",
-                                    "ActiveAt"))
+                                    "ActiveAt",
+                                    "Interval"))
                     .build();
     private static final PercentEscaper PATH = new PercentEscaper("-_.~$&+=:@", false);
 
@@ -54,24 +61,36 @@ final class VmalertTemplates {
                 Stream.of(
                         Value.of(alert.expression()),
                         Value.of(alert.holdFor()),
-                        alert.activeAt().map(Times::of).orElse(Times.ZERO));
+                        alert.activeAt().map(Times::of).orElse(Times.ZERO),
+                        Value.of(alert.interval()));
         return Value.Struct.of(
                 DATA, Stream.concat(Arrays.stream(fields), added).toArray(Value[]::new));
     }
 
     static Map<String, GoFunction> functions() {
         return Map.of(
-                "queryEscape", TextFunctions.of(ExpressionLink::escape),
-                "pathEscape", TextFunctions.of(VmalertTemplates::pathEscape),
-                "jsonEscape", TextFunctions.of(text -> '"' + quotesEscape(text) + '"'),
-                "quotesEscape", TextFunctions.of(VmalertTemplates::quotesEscape),
+                "queryEscape",
+                TextFunctions.of(ExpressionLink::escape),
+                "pathEscape",
+                TextFunctions.of(VmalertTemplates::pathEscape),
+                "jsonEscape",
+                TextFunctions.of(text -> '"' + quotesEscape(text) + '"'),
+                "quotesEscape",
+                TextFunctions.of(VmalertTemplates::quotesEscape),
                 "crlfEscape",
-                        TextFunctions.of(text -> text.replace("\n", "\\n").replace("\r", "\\r")),
+                TextFunctions.of(text -> text.replace("\n", "\\n").replace("\r", "\\r")),
                 "htmlEscape",
-                        TextFunctions.of(text -> Escapes.html(text).replace("&#34;", "&quot;")),
+                TextFunctions.of(text -> Escapes.html(text).replace("&#34;", "&quot;")),
+                "formatTime",
+                GoFunction.of(VmalertTemplates::formatTime, GoType.STRING, GoType.ANY),
                 "parseDurationTime",
-                        GoFunction.of(
-                                args -> duration(TextFunctions.text(args[0])), GoType.STRING));
+                GoFunction.of(args -> duration(TextFunctions.text(args[0])), GoType.STRING));
+    }
+
+    /// Takes a layout and a Unix time in seconds.
+    private static Value formatTime(Value[] args) throws FunctionException {
+        Instant time = Humanize.instant(Humanize.number(args[1]));
+        return Value.of(Layouts.format(time.atZone(ZoneOffset.UTC), TextFunctions.text(args[0])));
     }
 
     /// Encoding first replaces half of a surrogate pair, which the escaper would refuse.

@@ -65,6 +65,9 @@ class VmalertTemplatesTest {
                     """
                     $for                                                         | 1m30s
                     .For.Seconds                                                 | 90
+                    $interval                                                    | 1m0s
+                    parseDurationTime (printf "-%s" .Interval)                   | -1m0s
+                    formatTime "2006-01-02T15:04:05Z07:00" 1767225630            | 2026-01-01T00:00:30Z
                     $expr                                                        | vector(1)  > 0
                     $activeAt                                                    | 2026-01-01 00:01:00 +0000 UTC
                     ($activeAt.Add (parseDurationTime "-1.5h")).Format "15:04"   | 22:31

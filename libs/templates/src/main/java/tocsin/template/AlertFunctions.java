@@ -1,9 +1,12 @@
 package tocsin.template;
 
+import tocsin.duration.GoDuration;
 import tocsin.gotemplate.Humanize;
+import tocsin.gotemplate.Limits;
 import tocsin.gotemplate.TextFunctions;
 import tocsin.gotemplate.html.SafeTypes;
 import tocsin.gotemplate.value.Bytes;
+import tocsin.gotemplate.value.Format;
 import tocsin.gotemplate.value.FunctionException;
 import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
@@ -25,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -48,12 +52,7 @@ final class AlertFunctions {
     private static void addTexts(Map<String, GoFunction> all) {
         all.put("title", TextFunctions.of(TitleCase::of));
         all.put("trimSpace", TextFunctions.of(AlertFunctions::trimSpace));
-        all.put(
-                "join",
-                GoFunction.of(
-                        args -> Value.of(AlertTypes.join(text(args[0]), args[1])),
-                        STRING,
-                        GoType.STRINGS));
+        all.put("join", GoFunction.of(args -> join(text(args[0]), args[1]), STRING, GoType.ANY));
         all.put("safeHtml", typed(SafeTypes.HTML));
         all.put("safeUrl", typed(SafeTypes.URL));
         all.put("urlUnescape", TextFunctions.of(UrlText::queryUnescape));
@@ -101,6 +100,7 @@ final class AlertFunctions {
                 "humanizeDuration",
                 GoFunction.of(
                         args -> Value.of(Humanize.duration(Humanize.number(args[0]))), GoType.ANY));
+        all.put("addDuration", GoFunction.of(AlertFunctions::addDuration, GoType.ANY, GoType.ANY));
         all.put("toDate", GoFunction.of(args -> toDate(args, false), STRING, STRING));
         all.put("mustToDate", GoFunction.of(args -> toDate(args, true), STRING, STRING));
     }
@@ -191,6 +191,45 @@ final class AlertFunctions {
             }
             return Times.ZERO;
         }
+    }
+
+    /// Gives Unix milliseconds. The time and the duration may come in either order.
+    private static Value addDuration(Value[] args) throws FunctionException {
+        int time = Value.unbox(args[0]) instanceof Value.Time ? 0 : 1;
+        if (!(Value.unbox(args[time]) instanceof Value.Time from
+                && Value.unbox(args[1 - time]) instanceof Value.Str(String duration, _))) {
+            throw new FunctionException("expected a duration such as \"-30m\", and a time");
+        }
+        try {
+            return new Value.Int(
+                    from.at().toInstant().plus(GoDuration.parse(duration)).toEpochMilli(),
+                    GoType.INT64);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new FunctionException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Value join(String separator, Value list) throws FunctionException {
+        var joined = new StringJoiner(separator);
+        switch (Value.unbox(list)) {
+            case Value.Seq(List<Value> items, _) -> {
+                for (Value item : items) {
+                    joined.add(
+                            item instanceof Value.Str(String text, _)
+                                    ? text
+                                    : Format.sprint(List.of(item)));
+                    if (joined.length() > Limits.DEFAULT.outputChars()) {
+                        throw new FunctionException(
+                                "text is longer than "
+                                        + Limits.DEFAULT.outputChars()
+                                        + " characters");
+                    }
+                }
+            }
+            case Value.Nothing _ -> {}
+            default -> throw new FunctionException("expected a slice, found " + list.type());
+        }
+        return Value.of(joined.toString());
     }
 
     private static Value append(Value[] args) throws FunctionException {

@@ -146,7 +146,7 @@ final class AlertTypes {
         return ((Value.Str) value).value();
     }
 
-    static String join(String separator, Value strings) {
+    private static String join(String separator, Value strings) {
         return ((Value.Seq) strings)
                 .items().stream().map(AlertTypes::text).collect(Collectors.joining(separator));
     }

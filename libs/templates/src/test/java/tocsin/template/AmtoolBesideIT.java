@@ -35,7 +35,7 @@ class AmtoolBesideIT {
         for (String line : AmtoolTest.resource("corpus.jsonl").split("\n")) {
             JsonNode entry = JSON.readTree(line);
             if (entry.has("newer")) {
-                continue; // 0.34 is known to render it otherwise
+                continue; // 0.35 is known to render it otherwise
             }
             String template = entry.get("template").textValue();
             boolean html = entry.get("type").textValue().equals("html");

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// Compares output and errors with those recorded from amtool 0.25. Entries that differ in 0.34 are
+/// Compares output and errors with those recorded from amtool 0.25. Entries that differ in 0.35 are
 /// marked.
 class AmtoolTest {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -167,6 +167,7 @@ final class RuleQuery {
                         rule,
                         spec,
                         tick.slot(),
+                        group.interval(),
                         context.templates().templatesOf(group.spec()),
                         alert -> states.getOrDefault(alert, Optional.empty()));
         List<AlertResult> alerts = AlertResult.of(templates, samples, open.keySet());

@@ -134,6 +134,7 @@ final class RuleRewind {
                                 rule,
                                 spec,
                                 slot,
+                                group.interval(),
                                 context.templates().templatesOf(group.spec()),
                                 fold::stateOf),
                         result,

@@ -9,10 +9,11 @@ import java.util.function.Supplier;
 /// it expands one.
 ///
 /// @param activeAt empty in labels, which decide what alert it is
-public record AlertVariables(String expression, Duration holdFor, Optional<Instant> activeAt) {
+public record AlertVariables(
+        String expression, Duration holdFor, Duration interval, Optional<Instant> activeAt) {
     private static final ScopedValue<AlertVariables> BOUND = ScopedValue.newInstance();
     private static final AlertVariables NONE =
-            new AlertVariables("", Duration.ZERO, Optional.empty());
+            new AlertVariables("", Duration.ZERO, Duration.ZERO, Optional.empty());
 
     public static AlertVariables current() {
         return BOUND.orElse(NONE);

@@ -10,6 +10,7 @@ import tocsin.rules.internal.group.AlertVariables;
 import tocsin.rules.internal.group.LogFields;
 import tocsin.rules.internal.group.Rule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ public record AlertTemplates(
         Rule rule,
         RuleSpec.Alerting spec,
         Instant slot,
+        Duration interval,
         TemplateExpander expander,
         Function<Labels, Optional<AlertState>> states) {
     String label(String text, Sample sample) {
@@ -51,7 +53,7 @@ public record AlertTemplates(
                         sample.value(),
                         sample.histogram(),
                         slot.toEpochMilli());
-        return new AlertVariables(spec.expression(), spec.holdFor(), activeAt)
+        return new AlertVariables(spec.expression(), spec.holdFor(), interval, activeAt)
                 .during(() -> expander.expand(text, data));
     }
 }
