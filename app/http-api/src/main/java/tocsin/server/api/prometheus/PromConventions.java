@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -26,6 +27,12 @@ public final class PromConventions
         implements ContainerRequestFilter, ContainerResponseFilter, WriterInterceptor, ErrorShape {
     private static final String BASE = "/api/v1/";
     private static final String ENCODING = "tocsin.encoding";
+
+    /// Alertmanager's API v1 had the same base.
+    private static final Pattern REMOVED =
+            Pattern.compile(
+                    "POST /api/v1/alerts|\\w+"
+                            + " /api/v1/(alerts/groups|receivers|status|silences|silence/[\\w-]+)");
 
     @Override
     public boolean isFor(String path) {
@@ -46,6 +53,14 @@ public final class PromConventions
                             problem.method(),
                             problem.contentType(),
                             List.of("GET", "POST")));
+        }
+        if ((problem.status() == 404 || problem.status() == 405)
+                && REMOVED.matcher(problem.method() + " " + path).matches()) {
+            return Envelope.error(
+                    410,
+                    "gone",
+                    "Alertmanager's API v1 is gone; use %s /api/v2/%s instead"
+                            .formatted(problem.method(), path.substring(BASE.length())));
         }
         return switch (problem.status()) {
             case 404, 405 -> PLAIN.answer(problem);

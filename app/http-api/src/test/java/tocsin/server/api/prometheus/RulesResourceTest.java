@@ -19,6 +19,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 
@@ -98,7 +99,10 @@ final class RulesResourceTest {
         server =
                 LoopbackServer.start(
                         "",
-                        List.of(conventions, new RulesResource(() -> GROUPS, Parser::selector)),
+                        List.of(
+                                new Errors(List.of(conventions)),
+                                conventions,
+                                new RulesResource(() -> GROUPS, Parser::selector)),
                         new PrometheusRegistry());
     }
 
@@ -257,5 +261,25 @@ final class RulesResourceTest {
                 .map(Instant::parse)
                 .containsExactly(slot.plusSeconds(13), slot.plusSeconds(14), slot.plusSeconds(13));
         assertThat(group.findValuesAsText("lastScheduled")).containsOnly(slot.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST, alerts", "GET, silences", "DELETE, silence/a-1", "GET, status"})
+    void aRouteOfAlertmanagersFirstApiNamesItsSuccessor(String method, String path)
+            throws Exception {
+        var uri =
+                URI.create(
+                        "http://127.0.0.1:"
+                                + server.addresses().getFirst().getPort()
+                                + "/api/v1/"
+                                + path);
+        HttpResponse<String> response =
+                CLIENT.send(
+                        HttpRequest.newBuilder(uri)
+                                .method(method, HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        BodyHandlers.ofString());
+        assertThat(response.statusCode()).isEqualTo(410);
+        assertThat(response.body()).contains("use " + method + " /api/v2/" + path);
     }
 }
