@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.NamedList;
 import tocsin.config.internal.TeamAccess;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
@@ -57,7 +58,7 @@ public final class AlertmanagerFile {
         public Read {
             warnings = List.copyOf(warnings);
             templates = List.copyOf(templates);
-            eventOutputs = List.copyOf(eventOutputs);
+            eventOutputs = NamedList.from(eventOutputs, EventOutput::name);
         }
 
         /// A configuration to which teams cannot add.

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /// An output of the `event_recorder` section.
 public sealed interface EventOutput {
-    /// The name in metrics and logs. It contains no secret.
+    /// The name in metrics and logs, unless one is configured. It contains no secret.
     String name();
 
     /// Appends JSON lines to a file.

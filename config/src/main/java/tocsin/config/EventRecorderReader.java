@@ -1,5 +1,7 @@
 package tocsin.config;
 
+import tocsin.config.internal.NamedList;
+import tocsin.config.internal.NamedList.Named;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.Tls;
@@ -11,6 +13,7 @@ import tocsin.yaml.YamlNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,21 +30,29 @@ final class EventRecorderReader {
     }
 
     List<EventOutput> read(Fields recorder) {
-        var outputs = new ArrayList<EventOutput>();
+        var outputs = new ArrayList<Named<EventOutput>>();
         outputs.addAll(each(recorder, "file", this::file));
         outputs.addAll(each(recorder, "webhook", this::webhook));
         outputs.addAll(each(recorder, "kafka", this::kafka));
         outputs.addAll(each(recorder, "stdout", _ -> Optional.of(new EventOutput.Stdout())));
         recorder.done("event_recorder");
-        return outputs;
+        return new NamedList<>(outputs);
     }
 
-    private static List<EventOutput> each(
+    private static List<Named<EventOutput>> each(
             Fields recorder, String kind, Function<Fields, Optional<EventOutput>> reader) {
-        var outputs = new ArrayList<EventOutput>();
+        var outputs = new ArrayList<Named<EventOutput>>();
+        var names = new HashSet<String>();
         for (YamlNode item : recorder.items(kind + "_outputs")) {
             Fields output = Fields.of(item, recorder.problems());
-            reader.apply(output).ifPresent(outputs::add);
+            String name = output.text("name", "");
+            if (!name.isEmpty() && !names.add(name)) {
+                output.problem("name", "another " + kind + " output has the name \"" + name + "\"");
+            }
+            reader.apply(output)
+                    .map(found ->
+                            new Named<>(name.isEmpty() ? found.name() : kind + ":" + name, found))
+                    .ifPresent(outputs::add);
             output.done("event_recorder " + kind + " output");
         }
         return outputs;

@@ -56,7 +56,8 @@ final class TimeIntervalReader {
         var interval =
                 new TimeInterval(
                         times(fields),
-                        ranges(fields, "weekdays", CalendarRanges::weekdays),
+                        ranges(fields, "weekdays", CalendarRanges::weekdays)
+                                .map(days -> days.stream().flatMap(List::stream).toList()),
                         ranges(fields, "days_of_month", CalendarRanges::daysOfMonth),
                         ranges(fields, "months", CalendarRanges::months),
                         ranges(fields, "years", CalendarRanges::years),
@@ -74,12 +75,12 @@ final class TimeIntervalReader {
         }
     }
 
-    private static Optional<List<Range>> ranges(
-            Fields fields, String key, Function<String, Range> parse) {
+    private static <T> Optional<List<T>> ranges(
+            Fields fields, String key, Function<String, T> parse) {
         if (fields.node(key).isEmpty()) {
             return Optional.empty();
         }
-        var ranges = new ArrayList<Range>();
+        var ranges = new ArrayList<T>();
         for (String text : fields.texts(key)) {
             try {
                 ranges.add(parse.apply(text));

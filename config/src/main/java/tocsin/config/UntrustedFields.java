@@ -83,6 +83,13 @@ final class UntrustedFields {
                     sns,
                     "the server's AWS credentials cannot be used here; set sigv4.access_key and"
                             + " sigv4.secret_key, or ask for scopes.allow.aws_role");
+        } else if (!hasKey
+                && sigv4.filter(own -> own.has("session_name") || own.has("tags")).isPresent()) {
+            // AWS policies can grant rights by either.
+            problems.add(
+                    sns,
+                    "sigv4.session_name and sigv4.tags cannot be used with the server's AWS"
+                            + " credentials");
         }
     }
 

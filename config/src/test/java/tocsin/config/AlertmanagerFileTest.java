@@ -6,13 +6,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.config.AlertmanagerFile.Read;
+import tocsin.config.internal.NamedList;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherParser;
 import tocsin.notify.Integration;
 import tocsin.routing.Route;
+import tocsin.timeinterval.TimeInterval;
+import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +27,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 final class AlertmanagerFileTest {
     private static final Network NETWORK =
@@ -300,5 +305,35 @@ final class AlertmanagerFileTest {
                 .singleElement()
                 .asString()
                 .contains(":4: ", "link_names: has no effect");
+    }
+
+    @Test
+    void anEventOutputIsKnownByItsNameOrElseItsDestination() {
+        String outputs =
+                "event_recorder: {file_outputs: [{path: a, name: audit}], stdout_outputs: [{name:"
+                        + " audit}, {%s}]}";
+        Read read = read(GOOD + outputs.formatted("")).orElseThrow().withTenants("team");
+        assertThat(NamedList.from(read.eventOutputs(), EventOutput::name).named())
+                .map(NamedList.Named::name)
+                .containsExactly("file:audit", "stdout:audit", "stdout");
+        assertThat(read.printed()).contains("name: audit");
+        assertThat(read(GOOD + outputs.formatted("name: audit"))).isEmpty();
+        assertThat(problems.report()).contains("another stdout output has the name");
+    }
+
+    @Test
+    void weekdaysMayCrossTheEndOfTheWeek() {
+        TimeInterval interval =
+                TimeIntervalReader.interval(
+                        Fields.of(
+                                YamlReader.read("", "weekdays: ['Friday:monday']", problems)
+                                        .orElseThrow(),
+                                problems));
+        Instant thursday = Instant.parse("2026-01-01T12:00:00Z");
+        assertThat(
+                        IntStream.range(0, 7)
+                                .filter(day ->
+                                        interval.contains(thursday.plus(Duration.ofDays(day)))))
+                .containsExactly(1, 2, 3, 4);
     }
 }

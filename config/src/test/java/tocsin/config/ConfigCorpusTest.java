@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// Valid and invalid configurations. `ConfigVerdictsBesideIT` confirms the verdicts with `amtool
 /// check-config`. Those in `corpus-newer` need a newer amtool than Debian's, and follow the
-/// documentation of Alertmanager 0.34.
+/// documentation of Alertmanager 0.35.
 final class ConfigCorpusTest {
     static Stream<Path> corpus() {
         return Stream.of("/corpus", "/corpus-newer").flatMap(ConfigCorpusTest::files);

@@ -64,6 +64,7 @@ final class TeamAccessTest {
                     aws_role: [bank]               | sns_configs: [{topic_arn: t}]                         | scopes.allow.aws_role
                     proxy_from_environment: [shop] | sns_configs: [{topic_arn: t}]                         | scopes.allow.aws_role
                     aws_role: [shop]               | sns_configs: [{topic_arn: t, sigv4: {profile: prod}}] | remove sigv4.profile
+                    aws_role: [shop]               | sns_configs: [{topic_arn: t, sigv4: {role_arn: r, tags: {team: bank}}}] | sigv4.tags cannot
                     proxy_from_environment: [shop] | webhook_configs: [{url: 'http://a', http_config: {proxy_from_environment: true}}] |
                     aws_role: [shop]               | webhook_configs: [{url: 'http://a', http_config: {proxy_from_environment: true}}] | scopes.allow.proxy_from_environment
                     aws: [shop]                    | webhook_configs: []                                   | unknown field

@@ -26,12 +26,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Posts a webhook payload to an incident.io alert source.
 record IncidentIo(
-        HttpSender sender, Secret url, long maxAlerts, Duration timeout, String externalUrl)
+        HttpSender sender,
+        Secret url,
+        long maxAlerts,
+        Duration timeout,
+        String externalUrl,
+        Map<String, String> metadata)
         implements Provider {
     private static final int MAX_ANNOTATION_BYTES = 4_096;
     private static final int MAX_BYTES = 512 * 1024;
@@ -45,19 +51,27 @@ record IncidentIo(
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
         var whole = new WebhookBody(notification, maxAlerts, externalUrl);
-        byte[] body = whole.bytes("1");
+        Map<String, String> values = metadata(render.about(whole.told()));
+        byte[] body = whole.bytes("1", values);
         boolean tooLarge = body.length > MAX_BYTES;
         if (tooLarge) {
             render.report(Cause.TRUNCATED, "the event exceeds 512 KiB");
-            body = shortened(notification);
+            values.replaceAll((_, value) -> Cut.toBytes(value, MAX_ANNOTATION_BYTES));
+            body = shortened(notification, values);
         }
         Answer response = sender.send(Request.json(Urls.of(url), body, timeout));
         Delivery result = Answers.judge(response, details(response), "");
         return tooLarge ? result : whole.noted(result);
     }
 
+    private Map<String, String> metadata(Renderer render) {
+        var values = new TreeMap<String, String>(Labels.BYTE_ORDER);
+        metadata.forEach((key, template) -> values.put(key, render.text(template)));
+        return values;
+    }
+
     /// Shortens long annotations, then halves the number of alerts until the event fits.
-    private byte[] shortened(Notification notification) {
+    private byte[] shortened(Notification notification, Map<String, String> values) {
         Notification ordered =
                 notification.with(
                         byImportance(notification).map(IncidentIo::withShortAnnotations).toList());
@@ -67,7 +81,7 @@ record IncidentIo(
                         : ordered.alerts().size();
         byte[] body;
         do {
-            body = new WebhookBody(ordered, count, externalUrl).bytes("1");
+            body = new WebhookBody(ordered, count, externalUrl).bytes("1", values);
             count /= 2;
         } while (body.length > MAX_BYTES && count > 0);
         return body;

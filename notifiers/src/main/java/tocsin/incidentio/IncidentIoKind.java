@@ -56,7 +56,8 @@ public final class IncidentIoKind implements IntegrationKind {
                         settings.requiredSecretUrl("url"),
                         settings.count("max_alerts"),
                         settings.duration("timeout", Duration.ZERO),
-                        defaults.externalUrl());
+                        defaults.externalUrl(),
+                        fields.textMap("metadata"));
         settings.done("incidentio");
         return settings.build(incidentIo);
     }

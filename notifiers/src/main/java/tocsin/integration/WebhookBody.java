@@ -54,10 +54,18 @@ public final class WebhookBody {
 
     /// Encodes the payload with this `version` field.
     public byte[] bytes(String version) {
+        return bytes(version, Map.of());
+    }
+
+    /// Encodes the payload with this `version` field, and with `metadata` unless it is empty.
+    public byte[] bytes(String version, Map<String, String> metadata) {
         Map<String, Object> payload =
                 TemplateWording.facts(told(), notification.routeLabels(), externalUrl)
                         .payload(notification.groupKey(), truncated);
         payload.put("version", version);
+        if (!metadata.isEmpty()) {
+            payload.put("metadata", metadata);
+        }
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.setCharacterEscapes(new HtmlEscapes());

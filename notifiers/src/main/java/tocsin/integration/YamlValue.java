@@ -31,7 +31,7 @@ final class YamlValue {
 
     private YamlValue() {}
 
-    /// Parses YAML; empty if it is invalid or only a string.
+    /// Parses YAML; empty if it is invalid or only a string, other than a number in quotes.
     static Optional<Tree> parse(String text) {
         var problems = new Problems();
         Optional<YamlNode> node = YamlReader.read("", text, problems);
@@ -39,7 +39,14 @@ final class YamlValue {
             return Optional.empty();
         }
         @Nullable Object value = node.map(YamlValue::of).orElse(null);
-        return value instanceof String ? Optional.empty() : Optional.of(new Tree(value));
+        return value instanceof String string && !isQuotedNumber(text.strip(), string)
+                ? Optional.empty()
+                : Optional.of(new Tree(value));
+    }
+
+    private static boolean isQuotedNumber(String source, String value) {
+        return (source.equals('"' + value + '"') || source.equals("'" + value + "'"))
+                && plain(value) instanceof Number;
     }
 
     /// A value that may be null.

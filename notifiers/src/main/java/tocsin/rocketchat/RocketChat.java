@@ -38,9 +38,13 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
     private static final int TITLE_RUNES = 1024;
     private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
 
+    /// The server's default for the longest message.
+    private static final TextLimit MESSAGE = new TextLimit(5_000, Unit.UTF16);
+
     /// The templates of the destination and the message.
     record MessageTemplates(
             String channel,
+            String messageText,
             MessageField emoji,
             MessageField iconUrl,
             MessageField title,
@@ -72,6 +76,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
         byte[] body =
                 new JsonObject()
                         .some("channel", channel)
+                        .some("text", render.fit(render.text(texts.messageText()), MESSAGE))
                         .some("emoji", render.text(texts.emoji()))
                         .some("avatar", render.text(texts.iconUrl()))
                         .with("attachments", List.of(attachment(render)))

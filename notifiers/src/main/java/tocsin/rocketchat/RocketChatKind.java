@@ -68,6 +68,7 @@ public final class RocketChatKind implements IntegrationKind {
     private static MessageTemplates texts(Settings settings) {
         return new MessageTemplates(
                 settings.text("channel"),
+                settings.text("message_text"),
                 settings.field("emoji", "rocketchat.default.emoji"),
                 settings.field("icon_url", "rocketchat.default.iconurl"),
                 settings.field("title", "rocketchat.default.title"),

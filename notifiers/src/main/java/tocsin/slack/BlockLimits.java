@@ -1,5 +1,7 @@
 package tocsin.slack;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.Renderer;
@@ -76,8 +78,10 @@ record BlockLimits(Renderer render) {
         };
     }
 
-    private Optional<?> value(Object value, String key, int max) {
+    private Optional<?> value(@Nullable Object value, String key, int max) {
         return switch (value) {
+            case null -> Optional.empty();
+            case Double number when number.isInfinite() -> Optional.empty();
             case String text when text.isEmpty() -> Optional.empty();
             case String text ->
                     key.endsWith("url")

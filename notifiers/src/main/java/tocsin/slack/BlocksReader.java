@@ -40,13 +40,34 @@ final class BlocksReader {
     private BlocksReader() {}
 
     /// @param max the number of blocks for which the message has room
-    static List<BlockTemplate> read(Fields slack, int max) {
+    static BlockLayout read(Fields slack, int max) {
+        if (slack.node("blocks").orElse(null) instanceof Scalar whole) {
+            String template = whole.text().strip();
+            if (!template.isEmpty()
+                    && !template.contains("{{")
+                    && BlockLayout.parse(template).isEmpty()) {
+                slack.problem(
+                        "blocks",
+                        "expected a list of blocks, or a template that renders one as JSON");
+            }
+            // As in Alertmanager, these blocks have no colour bar.
+            return new BlockLayout(
+                    List.of(), template, max, template.isEmpty() && isColored(slack));
+        }
         List<YamlNode> items = slack.items("blocks");
         if (items.size() > max) {
             slack.problem(
                     "blocks", "the message has room for " + max + " blocks, found " + items.size());
         }
-        return items.stream().map(item -> block(Fields.of(item, slack.problems()))).toList();
+        return new BlockLayout(
+                items.stream().map(item -> block(Fields.of(item, slack.problems()))).toList(),
+                "",
+                max,
+                isColored(slack));
+    }
+
+    private static boolean isColored(Fields slack) {
+        return !slack.text("color", "").isEmpty();
     }
 
     private static BlockTemplate block(Fields block) {

@@ -41,12 +41,14 @@ import java.util.function.Supplier;
 ///
 /// @param update whether to update the first message
 /// @param replies whether later notifications go to the first message's thread
+/// @param copiesFirst whether a new message is also its own first reply, which no update replaces
 record Slack(
         HttpSender sender,
         Secret url,
         SlackMessage message,
         boolean update,
         boolean replies,
+        boolean copiesFirst,
         Duration timeout)
         implements MessageProvider {
     /// Alertmanager's keys for a message in the notification log.
@@ -132,7 +134,7 @@ record Slack(
         JsonObject body = message.body(notification, render, content, false);
         Map<String, String> first = notification.receiverData();
         if (!continues(first, channel)) {
-            return postNew(body, channel);
+            return startThread(body, channel, render);
         }
         Response response =
                 followUp(
@@ -146,7 +148,7 @@ record Slack(
                 response.isRefused(
                                 SlackError.EARLIER_MESSAGE, SlackError.CHANNEL, SlackError.UNKNOWN)
                         || (content.blocks().isEmpty() && response.isRefused(SlackError.CONTENT));
-        return needsNewMessage ? postNew(body, channel) : response;
+        return needsNewMessage ? startThread(body, channel, render) : response;
     }
 
     /// Whether to follow up on the group's first message. A new alert or a step goes to the channel
@@ -193,6 +195,31 @@ record Slack(
                                 where,
                                 Map.of("thread_ts", thread, "reply_broadcast", broadcasts)))
                 .keeping(first);
+    }
+
+    /// The channel has the message even if its copy fails, and a retry would post it twice.
+    private Response startThread(JsonObject body, String channel, Renderer render)
+            throws IOException, InterruptedException {
+        Response response = postNew(body, channel);
+        if (copiesFirst
+                && response.delivery() instanceof Delivered first
+                && !copy(body, first.receiverData())) {
+            render.report(
+                    Cause.INVALID_CONTENT, "the first message could not be copied to its thread");
+        }
+        return response;
+    }
+
+    /// Whether Slack has accepted the reply.
+    private boolean copy(JsonObject body, Map<String, String> first) throws InterruptedException {
+        String where = first.getOrDefault(CHANNEL, "");
+        Map<String, String> thread = Map.of("thread_ts", first.getOrDefault(THREAD, ""));
+        try {
+            return !where.isEmpty()
+                    && result(where, post(Urls.of(url), body, where, thread)) instanceof Delivered;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private Response postNew(JsonObject body, String channel)

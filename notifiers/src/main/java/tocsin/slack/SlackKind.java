@@ -44,17 +44,22 @@ public final class SlackKind implements IntegrationKind {
     public Notifier read(Fields fields, Defaults defaults) {
         var settings = new Settings(fields, defaults);
         Target target = target(settings);
+        boolean update = settings.flag("update_message");
+        boolean threads = settings.flag("post_updates_to_thread");
         var slack =
                 new Slack(
                         defaults.sender(target.http()),
                         target.url(),
                         message(settings, target),
-                        settings.flag("update_message"),
-                        settings.flag("thread_replies"),
+                        update,
+                        settings.flag("thread_replies") || threads,
+                        update && threads,
                         settings.duration("timeout", Duration.ZERO));
         if ((slack.update() || slack.replies()) && !target.returnsMessageId()) {
             fields.problem(
-                    slack.update() ? "update_message" : "thread_replies",
+                    update
+                            ? "update_message"
+                            : threads ? "post_updates_to_thread" : "thread_replies",
                     "can only be used with bot tokens. api_url must be set to " + APP_URL);
         }
         settings.done("slack");
@@ -136,10 +141,7 @@ public final class SlackKind implements IntegrationKind {
                 settings.flag("link_names"),
                 settings.text("message_text"),
                 attachment,
-                new BlockLayout(
-                        BlocksReader.read(settings.fields(), room),
-                        room,
-                        !settings.text("color").isEmpty()),
+                BlocksReader.read(settings.fields(), room),
                 buttons,
                 Layout.read(settings)
                         .map(layout ->

@@ -126,7 +126,7 @@ record SlackMessage(
         if (builtIn.isPresent()) {
             body.with("unfurl_links", false).with("unfurl_media", false);
         }
-        if (isUpdate && (builtIn.isPresent() || !layout.templates().isEmpty())) {
+        if (isUpdate && (builtIn.isPresent() || !layout.isEmpty())) {
             // An update keeps the parts that it omits.
             body.with("blocks", List.of()).with("attachments", List.of());
         }
@@ -157,7 +157,7 @@ record SlackMessage(
         } else {
             body.with("text", preview).with("blocks", all);
         }
-        if (layout.templates().isEmpty()
+        if (layout.isEmpty()
                 && builtIn.filter(found -> !Collections.disjoint(found.own(), SlackLayout.TRAILING))
                         .isPresent()) {
             Map<String, @Nullable Object> trailing = attachment(render, preview);

@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCredentialsProvider;
 import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
+import software.amazon.awssdk.services.sts.model.Tag;
 
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
@@ -37,6 +38,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -107,7 +110,8 @@ final class AwsCredentialChain {
                         source(),
                         settings.roleArn(),
                         nonEmpty(settings.externalId()),
-                        SESSION_NAME);
+                        nonEmpty(settings.sessionName()).orElse(SESSION_NAME),
+                        settings.tags());
     }
 
     private AwsCredentialsProvider source() throws IOException {
@@ -171,7 +175,8 @@ final class AwsCredentialChain {
                             roleSource(profile, visited),
                             role.get(),
                             profile.property("external_id"),
-                            session);
+                            session,
+                            Map.of());
         }
         if (profile.property("aws_access_key_id").isPresent()) {
             return profileKeys(profile);
@@ -243,13 +248,19 @@ final class AwsCredentialChain {
             AwsCredentialsProvider source,
             String role,
             Optional<String> externalId,
-            String session) {
+            String session,
+            Map<String, String> tags) {
+        List<Tag> sessionTags =
+                tags.entrySet().stream()
+                        .map(tag -> Tag.builder().key(tag.getKey()).value(tag.getValue()).build())
+                        .toList();
         return StsAssumeRoleCredentialsProvider.builder()
                 .stsClient(sts(source))
                 .refreshRequest(request ->
                         request.roleArn(role)
                                 .roleSessionName(session)
-                                .externalId(externalId.orElse(null)))
+                                .externalId(externalId.orElse(null))
+                                .tags(tags.isEmpty() ? null : sessionTags))
                 .build();
     }
 

@@ -8,6 +8,7 @@ import tocsin.notify.Notifier;
 import tocsin.sns.Sns.MessageTemplates;
 import tocsin.yaml.Fields;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,7 +53,9 @@ public final class SnsKind implements IntegrationKind {
         SigV4Settings sigv4 =
                 fields.fields("sigv4")
                         .map(found -> sigv4(found, defaults))
-                        .orElse(new SigV4Settings("", "", Optional.empty(), "", "", "", false));
+                        .orElse(
+                                new SigV4Settings(
+                                        "", "", Optional.empty(), "", "", "", "", Map.of(), false));
         var sns = new Sns(sender, sigv4, texts, defaults.network().rules());
         settings.done("sns");
         return settings.build(sns);

@@ -38,7 +38,8 @@ record Telegram(
         long thread,
         MessageField message,
         String parseMode,
-        boolean quiet)
+        boolean quiet,
+        Duration timeout)
         implements Provider {
     private static final TextLimit MESSAGE = new TextLimit(4096, Unit.UTF16);
 
@@ -79,7 +80,7 @@ record Telegram(
                         .some("message_thread_id", thread == 0 ? "" : String.valueOf(thread))
                         .bytes();
         URI url = Urls.below(api, "bot" + token.reveal().strip() + "/sendMessage");
-        return sender.send(Request.json(url, body, Duration.ZERO));
+        return sender.send(Request.json(url, body, timeout));
     }
 
     private Markup markup() {

@@ -7,6 +7,7 @@ import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 
+import java.time.Duration;
 import java.util.Set;
 
 /// `telegram_configs`.
@@ -46,7 +47,8 @@ public final class TelegramKind implements IntegrationKind {
                         fields.integer("message_thread_id").orElse(0L),
                         settings.field("message", "telegram.default.message"),
                         mode,
-                        settings.flag("disable_notifications"));
+                        settings.flag("disable_notifications"),
+                        settings.duration("timeout", Duration.ZERO));
         settings.done("telegram");
         return settings.build(telegram);
     }

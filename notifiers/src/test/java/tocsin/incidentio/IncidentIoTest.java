@@ -42,4 +42,26 @@ final class IncidentIoTest {
         assertThat(Fixtures.problems(new IncidentIoKind(), "{alert_source_token: x}"))
                 .contains("one of url or url_file must be configured");
     }
+
+    @Test
+    void metadataIsRenderedAsTextAndSurvivesTruncation() throws Exception {
+        try (var sink = new Sink(success())) {
+            Notifier notifier =
+                    Fixtures.read(
+                            new IncidentIoKind(),
+                            Fixtures.withTemplates(),
+                            "{url: '"
+                                    + sink.url()
+                                    + "', alert_source_token: secret, metadata: {count: '{{ len"
+                                    + " .Alerts }}', bad: '{{ .Missing }}'}}");
+            notifier.send(Fixtures.group(20, "x"));
+            notifier.send(Fixtures.group(20, "x".repeat(40_000)));
+            assertThat(sink.requests())
+                    .hasSize(2)
+                    .allSatisfy(request ->
+                            assertThat(request.json())
+                                    .containsEntry("metadata", Map.of("count", "20", "bad", "")));
+            assertThat(Fixtures.degradations(notifier)).contains("template_error", "truncated");
+        }
+    }
 }

@@ -20,4 +20,12 @@ final class YamlValueTest {
         assertThat(YamlValue.parse("[" + long400 + "]").orElseThrow().value())
                 .isEqualTo(List.of(long400));
     }
+
+    @Test
+    void onlyANumberLosesItsQuotes() {
+        assertThat(YamlValue.parse("\"015129\"")).contains(new YamlValue.Tree("015129"));
+        assertThat(YamlValue.parse("'1.10'\n")).contains(new YamlValue.Tree("1.10"));
+        assertThat(YamlValue.parse("\"full\"")).isEmpty();
+        assertThat(YamlValue.parse("\"5\" # of 7")).isEmpty();
+    }
 }

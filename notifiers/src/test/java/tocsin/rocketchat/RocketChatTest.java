@@ -68,4 +68,20 @@ final class RocketChatTest {
         assertThat(Fixtures.problems(new RocketChatKind(), "{token_id: x}"))
                 .contains("no global Rocketchat Token set");
     }
+
+    @Test
+    void theMessageTextStandsBesideTheAttachment() throws Exception {
+        try (var sink = new Sink(success())) {
+            Fixtures.read(
+                            new RocketChatKind(),
+                            Fixtures.withTemplates(),
+                            "{api_url: '"
+                                    + sink.url()
+                                    + "', token: t, token_id: i, message_text: '{{ .Status }}'}")
+                    .send(Fixtures.group(1, "x"));
+            assertThat(sink.request().json())
+                    .containsEntry("text", "firing")
+                    .containsKey("attachments");
+        }
+    }
 }

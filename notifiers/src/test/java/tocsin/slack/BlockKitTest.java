@@ -51,6 +51,16 @@ final class BlockKitTest {
               accessory: {type: button, text: {type: plain_text, text: Go}, url: '{{ "" }}'}
             - {type: context, elements: [{type: plain_text, text: 404}]}
             """;
+    private static final String ONE_TEMPLATE =
+            """
+            color: danger
+            buttons: {signing_secret: s}
+            blocks: |
+              [{"type": "divider", "block_id": null}{{ range .Alerts }},
+               {"type": "section", "text": {"type": "plain_text", "text": {{ toJson .Annotations.description }}}}
+              {{ end }}]
+            """;
+
     private final Sink slack = new Sink();
 
     @AfterEach
@@ -231,5 +241,33 @@ final class BlockKitTest {
                     .isInstanceOf(Delivery.Refused.class);
             assertThat(other.requests()).isEmpty();
         }
+    }
+
+    @Test
+    void oneTemplateRendersAllBlocksWithinTheSameLimits() throws Exception {
+        slack.then(BlockKitTest::validating);
+        notifier(ONE_TEMPLATE).send(Fixtures.group(1, "\"{{ .Status }}\n"));
+        assertThat(last().at("/blocks/1/text/text").textValue()).isEqualTo("\"{{ .Status }}\n");
+        assertThat(last().has("attachments")).isFalse();
+        notifier(ONE_TEMPLATE).send(Fixtures.group(60, "x".repeat(4_000)));
+        assertThat(last().at("/blocks/47").toString()).contains("and 14 more blocks");
+        assertThat(last().at("/blocks/48").toString()).contains("Acknowledge");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "[1]", "[null]", "{}", "[{\"type\": \"a\"b\"}]"})
+    void aTemplateThatRendersNoListOfBlocksFallsBackToTheAttachment(String output)
+            throws Exception {
+        slack.then(OK);
+        Notifier notifier = notifier("blocks: '{{ .CommonAnnotations.description }}'");
+        notifier.send(Fixtures.group(1, output));
+        assertThat(last().at("/attachments/0/title").asText()).startsWith("[FIRING:1]");
+        assertThat(Fixtures.degradations(notifier)).contains("blocks");
+    }
+
+    @Test
+    void theBareNameOfATemplateIsRefused() {
+        assertThat(Fixtures.problems(new SlackKind(), "{app_token: t, blocks: slack.blocks}"))
+                .contains("or a template that renders one");
     }
 }

@@ -209,6 +209,26 @@ final class SlackTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 200, - 1.2", "true, 200, - 1.2 - 1.2", "true, 429, - 1.2 - 1.2"})
+    void updatesInAThreadBeginWithACopyIfTheMessageWillBeEdited(
+            boolean update, int second, String threads) throws InterruptedException {
+        String posted = "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}";
+        try (var sink =
+                new Sink(
+                        Sink.json(200, posted),
+                        Sink.json(second, posted.replace("1.2", "9.9")),
+                        Sink.json(200, posted))) {
+            var bot = bot(sink.url(), ", post_updates_to_thread: true, update_message: " + update);
+            var first = (Delivered) bot.send(Fixtures.notification(Fixtures.firing("a")));
+            bot.send(Fixtures.notification(first.receiverData(), Fixtures.resolved("a")));
+            assertThat(sink.requests())
+                    .map(each -> each.json().getOrDefault("thread_ts", "-").toString())
+                    .containsExactly(threads.split(" "));
+            assertThat(Fixtures.degradations(bot).contains("copied")).isEqualTo(second != 200);
+        }
+    }
+
     @Test
     void aDeletedMessageIsPostedAgain() throws InterruptedException {
         try (var sink =

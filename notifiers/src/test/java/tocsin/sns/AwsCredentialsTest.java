@@ -130,10 +130,19 @@ final class AwsCredentialsTest {
                 aws_secret_access_key=s
                 """);
         aws.then(Sink.text(200, ROLE.formatted("AssumeRole")));
-        assertSignsWithTemporaryKeys("profile: p, role_arn: second, external_id: ext");
+        assertSignsWithTemporaryKeys(
+                "profile: p, role_arn: second, external_id: ext, session_name: pager, tags: {team:"
+                        + " db}");
         assertThat(aws.requests()).hasSize(2);
         assertThat(aws.requests().getFirst().header("Authorization")).contains("Credential=BASE/");
-        assertThat(aws.requests().getLast().body()).contains("RoleArn=second", "ExternalId=ext");
+        assertThat(aws.requests().getFirst().body()).doesNotContain("Tags");
+        assertThat(aws.requests().getLast().body())
+                .contains(
+                        "RoleArn=second",
+                        "ExternalId=ext",
+                        "RoleSessionName=pager",
+                        "Tags.member.1.Key=team",
+                        "Tags.member.1.Value=db");
     }
 
     @Test
@@ -209,6 +218,8 @@ final class AwsCredentialsTest {
                         "",
                         "",
                         "",
+                        "",
+                        Map.of(),
                         false);
         var signer =
                 new AwsSigner(

@@ -66,6 +66,11 @@ final class SnsTest {
                 .contains("must provide a AWS SigV4 Access key and Secret Key");
         assertThat(Fixtures.problems(new SnsKind(), "{topic_arn: x, sigv4: {external_id: y}}"))
                 .contains("external_id can only be used with role_arn");
+        assertThat(
+                        Fixtures.problems(
+                                new SnsKind(),
+                                "{topic_arn: x, sigv4: {session_name: a b, tags: {'': c}}}"))
+                .contains("session_name can only", "tags can only", "2 to 64", "1 to 128");
     }
 
     @Test

@@ -3,6 +3,7 @@ package tocsin.telegram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
@@ -81,6 +82,23 @@ final class TelegramTest {
                             refused ->
                                     assertThat(refused.cause())
                                             .endsWith("set chat_id to -1001234567890"));
+        }
+    }
+
+    /// Without the setting, it would take 10 s.
+    @Test
+    @Timeout(8)
+    void aRequestEndsAtItsTimeout() throws InterruptedException {
+        try (var sink = new Sink(Sink.hang())) {
+            Notifier notifier =
+                    Fixtures.read(
+                            new TelegramKind(),
+                            Map.of(),
+                            "{api_url: '"
+                                    + sink.url()
+                                    + "', bot_token: secret, chat_id: 1, timeout: 70ms}");
+            assertThat(((TryLater) notifier.send(Fixtures.group(1, "x"))).cause())
+                    .contains("timed out");
         }
     }
 }

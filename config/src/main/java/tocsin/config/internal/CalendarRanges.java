@@ -44,10 +44,12 @@ public final class CalendarRanges {
         };
     }
 
-    public static Range weekdays(String text) {
+    /// A range across the end of the week gives two, which members of every release understand.
+    public static List<Range> weekdays(String text) {
         Range range = range(text.toLowerCase(Locale.ROOT), CalendarRanges::weekday);
-        check(range.begin() <= range.end(), "start day cannot be before end day");
-        return range;
+        return range.begin() <= range.end()
+                ? List.of(range)
+                : List.of(new Range(range.begin(), DAYS.size() - 1), new Range(0, range.end()));
     }
 
     private static int weekday(String text) {

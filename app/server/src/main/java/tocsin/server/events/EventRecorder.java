@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.config.EventOutput;
+import tocsin.config.internal.NamedList;
 import tocsin.history.Event;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
@@ -48,7 +49,7 @@ public final class EventRecorder implements AutoCloseable {
     /// Replaces the outputs.
     public void use(List<EventOutput> outputs) {
         try {
-            writer.use(outputs);
+            writer.use(NamedList.from(outputs, EventOutput::name).named());
         } catch (IllegalArgumentException e) {
             LOG.atError()
                     .addKeyValue("err", e.getMessage())
