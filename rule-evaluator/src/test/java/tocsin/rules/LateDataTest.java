@@ -276,6 +276,7 @@ class LateDataTest {
                 "50 | {record: a, expr: sum(requests)}, {alert: High, expr: 'a and irate(a[1m]) >"
                         + " 49'}",
                 "0 | {alert: High, expr: 'avg_over_time(load[20s]) > 49'}",
+                "0 | {alert: High, expr: 'load > 10 or (load > 5 and on (host) ALERTS)'}",
                 "0 | {alert: High, expr: load > 10, keep_firing_for: 1m}"
             })
     void anAlertThatTheMissingSamplesOfAJobMayEndIsHeld(double lastValue, String rules) {

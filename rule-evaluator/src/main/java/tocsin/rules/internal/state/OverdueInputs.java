@@ -25,8 +25,8 @@ import java.util.function.Function;
 /// through `keep_firing_for` or `ALERTS`, it counts until it is filled.
 ///
 /// A job that pushes 0 at 12:00:03 and exits has ended `backlog > 10` itself, although its next
-/// sample is overdue at 12:00:10. So where only the newest sample counts, a series lacks none if
-/// that sample is new since the previous evaluation.
+/// sample is overdue at 12:00:10. So where only the newest sample counts, and the rule remembers
+/// nothing, a series lacks none if that sample is new since the previous evaluation.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
@@ -72,7 +72,7 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
-            long freshFor = source.newestOnly() ? source.delay() : 0;
+            long freshFor = source.newestOnly() && !remembers ? source.delay() : 0;
             List<InputSeries> inputs =
                     source.expression()
                             .inputs(source.read(), since - source.delay(), at, freshFor, lateness);
