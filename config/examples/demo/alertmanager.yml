@@ -3,21 +3,33 @@ global:
   layout: tocsin
 
 route:
-  receiver: inbox
-  group_by: [alertname]
-  group_wait: 2s
-  group_interval: 5s
-  repeat_interval: 1h
+  receiver: team-chat
+  group_by: [alertname, region]
+  group_wait: 5s
+  group_interval: 1m
   routes:
-    - matchers: [ alertname="Watchdog" ]
-      receiver: discard
+    - matchers: [ severity="critical" ]
+      receiver: pager
 
+inhibit_rules:
+  - source_matchers: [ alertname="NodeDown" ]
+    target_matchers: [ alertname!="NodeDown" ]
+    equal: [instance]
+
+# The first four use the built-in receiver, which shows its notifications under /receivers.
 receivers:
-  # The built-in receiver: it keeps the newest notifications and shows them under /receivers.
-  - name: inbox
+  - name: pager
     webhook_configs:
       - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
-  - name: discard
+  - name: team-chat
+    webhook_configs:
+      - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
+  - name: ana-phone
+    webhook_configs:
+      - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
+  - name: ben-phone
+    webhook_configs:
+      - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
   # No route leads here. Its page in the console previews the messages for the firing alerts.
   - name: slack-and-mail
     slack_configs:

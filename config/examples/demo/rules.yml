@@ -1,4 +1,92 @@
 groups:
+  - name: platform
+    interval: 5s
+    labels: {team: platform}
+    rules:
+      - alert: NodeDown
+        expr: up == 0
+        for: 5s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} is not responding to scrapes'
+          runbook_url: https://runbooks.example.org/NodeDown
+      - alert: DiskFull
+        expr: node_filesystem_used_bytes / node_filesystem_size_bytes > 0.9
+        for: 5s
+        labels: {severity: critical}
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full'
+          runbook_url: https://runbooks.example.org/DiskFull
+      - alert: CPUSaturated
+        expr: node_cpu_usage_ratio > 0.85
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: 'CPU usage on {{ $labels.instance }} is {{ $value | humanizePercentage }}'
+      - alert: MemoryPressure
+        expr: node_memory_usage_ratio > 0.9
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: 'Memory usage on {{ $labels.instance }} is {{ $value | humanizePercentage }}'
+      - alert: ClockSkew
+        expr: abs(node_timex_offset_seconds) > 0.05
+        for: 5s
+        labels: {severity: info}
+        annotations:
+          summary: 'The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}'
+  - name: payments
+    interval: 5s
+    labels: {team: payments}
+    rules:
+      - alert: CheckoutErrorRate
+        expr: http_errors:rate5m / http_requests:rate5m > 0.05
+        for: 5s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of requests to {{ $labels.instance }} fail'
+          runbook_url: https://runbooks.example.org/CheckoutErrorRate
+      - alert: CheckoutLatencyHigh
+        expr: http_request_duration_seconds:p99 > 1
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: 'The p99 latency of {{ $labels.instance }} is {{ $value | humanizeDuration }}'
+      - alert: CertificateExpiring
+        expr: tls_certificate_remaining_days < 14
+        for: 5s
+        labels: {severity: info}
+        annotations:
+          summary: 'The certificate of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days'
+  - name: data
+    interval: 5s
+    labels: {team: data}
+    rules:
+      - alert: ReplicationLagHigh
+        expr: pg_replication_lag_seconds > 60
+        for: 5s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} is {{ $value | humanizeDuration }} behind its primary'
+          runbook_url: https://runbooks.example.org/ReplicationLagHigh
+      - alert: ConnectionsNearLimit
+        expr: pg_connections_usage_ratio > 0.8
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections'
+      - alert: BackupTooOld
+        expr: backup_age_hours > 26
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: 'The last backup of {{ $labels.instance }} is {{ $value | printf "%.0f" }} hours old'
+      - alert: ConsumerLagHigh
+        expr: kafka_consumergroup_lag > 10000
+        for: 5s
+        labels: {severity: warning}
+        annotations:
+          summary: 'Consumers of {{ $labels.instance }} are {{ $value | printf "%.0f" }} messages behind'
   - name: demo
     interval: 2s
     rules:
@@ -14,11 +102,3 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has been up for {{ $value | printf "%.0f" }} seconds'
           description: This alert resolves 35 seconds after the start.
-
-      # Always fires, so that an external monitor can detect a broken alerting pipeline.
-      - alert: Watchdog
-        expr: vector(1)
-        labels:
-          severity: none
-        annotations:
-          summary: Rule evaluation and routing are working.

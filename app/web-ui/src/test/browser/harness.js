@@ -38,9 +38,9 @@ function run(flags, folder, stopSignal) {
   return child;
 }
 
-/** Runs the cluster demo, and returns the URL of its first member. */
+/** Runs the demo, and returns its URL. */
 export function startDemo() {
-  run(["demo", "--cluster"], ".", "SIGTERM");
+  run(["demo"], ".", "SIGTERM");
   return eventually(() => /console +(http\S+)/.exec(readFileSync("member.log", "utf8"))[1], 300_000);
 }
 

@@ -86,6 +86,37 @@ class ClusterDemoTest {
         }
     }
 
+    @Test
+    @Timeout(180)
+    void oneMemberHasTheAlertOfTheReadmeAndNoneIsLate(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve("demo.log");
+        Process demo =
+                new ProcessBuilder(MainProcess.command("demo"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try (client) {
+            await(() -> Files.readString(log), "notified pager: DiskFull");
+            String api =
+                    Pattern.compile("console +(http\\S+)")
+                                    .matcher(Files.readString(log))
+                                    .results()
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .group(1)
+                            + "api/tocsin/v1/";
+            assertThat(get(api + "explain?filter=alertname=DiskFull"))
+                    .contains("Sent to")
+                    .doesNotContain("backlog", "slack-and-mail");
+            assertThat(get(api + "rules/evaluations"))
+                    .contains("DiskFull")
+                    .doesNotContain("backlog");
+        } finally {
+            demo.destroy();
+            demo.waitFor();
+        }
+    }
+
     private String get(String url) throws Exception {
         return client.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString())
                 .body();

@@ -43,8 +43,8 @@ public final class Demo {
             """
             usage: tocsin demo [--cluster] [--teams] [server flags]
 
-            Starts one member with an alert that fires and resolves.
-              --cluster  Start three members that monitor a simulated fleet instead.
+            Starts one member that monitors a simulated fleet.
+              --cluster  Start three members instead.
               --teams    Let two teams share the fleet, each with its own rules and routes.
 
             """;
@@ -157,11 +157,8 @@ public final class Demo {
             introduce();
             var client = lifecycle.opened("demo client", new DemoClient(url(0), out));
             client.repeat(Duration.ofMillis(500), new Narrator(client)::report);
-            if (cluster || teams) {
-                client.repeat(
-                        Fleet.INTERVAL, new Fleet(client, Instant.now(), teams)::writeSamples);
-            }
-            if (cluster && !teams) {
+            client.repeat(Fleet.INTERVAL, new Fleet(client, Instant.now(), teams)::writeSamples);
+            if (!teams) {
                 client.repeat(Duration.ofSeconds(1), new Responders(client)::respond);
             }
             while (signals.take() != Signals.Request.STOP) {
@@ -180,6 +177,12 @@ public final class Demo {
         out.println("  Slack and mail " + url(0) + "/receiver?name=slack-and-mail");
         if (teams) {
             out.println("  teams          " + url(0) + "/teams");
+        } else {
+            out.println(
+                    "  then try       tocsin explain DiskFull"
+                            + (webPorts.getFirst() == DEFAULT_PORT
+                                    ? ""
+                                    : " --alertmanager.url=" + url(0)));
         }
         out.println("  configuration  " + example());
         out.println("Press Ctrl-C to stop the demo and delete its data.\n");
@@ -191,11 +194,8 @@ public final class Demo {
                     + " fire in about 20 seconds; pick a team in the console to see only its"
                     + " own.";
         }
-        return cluster
-                ? "three members that monitor a simulated fleet. Alerts will fire in about 20"
-                        + " seconds."
-                : "one member that monitors itself. An alert will fire in about 10 seconds and"
-                        + " resolve 30 seconds later.";
+        return (cluster ? "three members monitor" : "one member monitors")
+                + " a simulated fleet. Alerts will fire in about 20 seconds.";
     }
 
     private String url(int member) {
@@ -211,12 +211,12 @@ public final class Demo {
     }
 
     private Path example() {
-        String name = cluster ? "demo-cluster" : "demo";
+
         return Path.of(
                 System.getProperty("tocsin.home", "."),
                 "config",
                 "examples",
-                teams ? "demo-teams" : name);
+                teams ? "demo-teams" : "demo");
     }
 
     private void copyExample() throws IOException {

@@ -12,11 +12,15 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 /// Simulated hosts and services. Their history shows an incident that builds up until the demo
-/// starts.
+/// starts. It crosses the thresholds only then, or its alerts would count as found in a backlog.
 final class Fleet {
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration HISTORY = Duration.ofMinutes(55);
     private static final Duration ONSET = Duration.ofMinutes(4);
+
+    /// How far the incident gets in the history; no threshold is below half way.
+    private static final double BUILD_UP = 0.45;
+
     private static final int INSTANCES = 12;
     private static final List<String> REGIONS = List.of("eu-west", "us-east", "ap-south");
 
@@ -47,7 +51,7 @@ final class Fleet {
     private final DemoClient client;
     private final Map<String, String> owners;
     private final long started;
-    private long next;
+    private boolean hasHistory;
 
     Fleet(DemoClient client, Instant started, boolean teams) {
         this.owners = teams ? OWNERS : Map.of();
@@ -55,12 +59,16 @@ final class Fleet {
         this.started = started.toEpochMilli();
     }
 
-    /// Writes the samples since the last call; the first call writes the history.
+    /// Writes the history at the first call, and then the present samples.
     void writeSamples() throws IOException, InterruptedException {
-        long now = Instant.now().toEpochMilli();
-        long from = Math.max(next, now - HISTORY.toMillis());
         long[] times =
-                LongStream.iterate(from, at -> at <= now, at -> at + INTERVAL.toMillis()).toArray();
+                hasHistory
+                        ? new long[] {Instant.now().toEpochMilli()}
+                        : LongStream.iterate(
+                                        started - HISTORY.toMillis(),
+                                        at -> at <= started,
+                                        at -> at + INTERVAL.toMillis())
+                                .toArray();
         var message = new ProtoOut(1 << 16);
         for (Metric metric : METRICS) {
             for (int instance = 0; instance < INSTANCES; instance++) {
@@ -68,7 +76,7 @@ final class Fleet {
             }
         }
         client.remoteWrite(message.toBytes());
-        next = from + times.length * INTERVAL.toMillis();
+        hasHistory = true;
     }
 
     private ProtoOut series(Metric metric, int instance, long[] times) {
@@ -91,10 +99,9 @@ final class Fleet {
     }
 
     private double value(Metric metric, int instance, long at) {
-        double progress =
-                instance < metric.affected()
-                        ? Math.exp((double) Math.min(0, at - started) / ONSET.toMillis())
-                        : 0;
+        double incident =
+                at > started ? 1 : BUILD_UP * Math.exp((double) (at - started) / ONSET.toMillis());
+        double progress = instance < metric.affected() ? incident : 0;
         double noise =
                 0.012 * Math.sin(at / 47e3 + instance) + 0.008 * Math.sin(at / 11e3 + 2 * instance);
         double value = metric.healthy() + (metric.faulty() - metric.healthy()) * (progress + noise);

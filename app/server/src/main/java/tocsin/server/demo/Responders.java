@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Plays the on-call engineers of the cluster demo: silences one alert and acknowledges two.
+/// Plays the on-call engineers of the demo: silences one alert and acknowledges two.
 final class Responders {
     private final DemoClient client;
     private final Set<String> toAcknowledge =
