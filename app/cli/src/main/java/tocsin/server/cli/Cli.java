@@ -70,6 +70,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
@@ -157,7 +158,12 @@ public final class Cli {
     public static int run(String... arguments) {
         var out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        int status = run(new Streams(System.in, out, err), ConfigDefaults.find(), arguments);
+        int status =
+                run(
+                        new Streams(System.in, out, err),
+                        ConfigDefaults.find(),
+                        Optional.of(Globals.LOCAL_URL),
+                        arguments);
         out.flush();
         return status;
     }
@@ -175,16 +181,21 @@ public final class Cli {
     ///
     /// @return the exit status
     public static int runIsolated(Streams streams, String... arguments) {
-        return run(streams, ConfigDefaults.of(List.of()), arguments);
+        return run(streams, ConfigDefaults.of(List.of()), Optional.empty(), arguments);
     }
 
-    static int run(Streams streams, ConfigDefaults defaults, String... arguments) {
+    static int run(
+            Streams streams,
+            ConfigDefaults defaults,
+            Optional<String> localUrl,
+            String... arguments) {
         String first = arguments[0];
         boolean alias = ALIASES.contains(first);
         String program = alias ? first : "tocsin";
         List<String> rest =
                 alias ? List.of(arguments).subList(1, arguments.length) : List.of(arguments);
-        var globals = new Globals(streams);
+        // Upstream's tools have no default server.
+        var globals = new Globals(streams, localUrl.filter(_ -> !alias));
         CommandLine line =
                 commandLine(program, globals, defaults, rest.isEmpty() ? "" : rest.getFirst());
         try (globals) {
@@ -266,7 +277,8 @@ public final class Cli {
     /// All subcommands with their flags, for help and completion.
     public static CommandLine definition(String program) {
         var none = new Streams(InputStream.nullInputStream(), System.out, System.err);
-        return commandLine(program, new Globals(none), ConfigDefaults.of(List.of()), "");
+        return commandLine(
+                program, new Globals(none, Optional.empty()), ConfigDefaults.of(List.of()), "");
     }
 
     /// Adds `--help` and `--version` to every subcommand, as amtool and promtool do.

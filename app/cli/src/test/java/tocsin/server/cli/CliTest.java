@@ -398,4 +398,35 @@ class CliTest {
         assertThat(CliRun.of("silence", "add", "--coment=x", "a=b").err())
                 .contains("Did you mean '--comment'?");
     }
+
+    @Test
+    void aCommandThatNeedsAServerTriesTheLocalOne() {
+        assertThat(CliRun.beside(url(), "alert", "add", "Local").status()).isZero();
+        assertThat(CliRun.beside(url(), "alert").out()).contains("Local");
+        assertThat(CliRun.beside(url(), "alert", "--alertmanager.url=").err())
+                .contains("required flag");
+        assertThat(CliRun.beside(url(), "amtool", "alert").err()).contains("required flag");
+    }
+
+    @Test
+    void theLocalServerChangesNoCommandThatWorksWithoutOne() throws Exception {
+        Path rules =
+                Files.writeString(
+                        folder.resolve("rules.yml"),
+                        "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]");
+        for (String command :
+                List.of("config routes -v --config.file=" + config, "check rules -v " + rules)) {
+            CliRun alone = CliRun.of(command.split(" "));
+            assertThat(alone.status()).isZero();
+            assertThat(CliRun.beside(url(), command.split(" "))).isEqualTo(alone);
+        }
+    }
+
+    @Test
+    void aLocalServerThatHasStoppedLeadsToTheFlag() {
+        String local = url();
+        server.close();
+        assertThat(CliRun.beside(local, "explain", "A").err())
+                .contains(local, "name another server with --alertmanager.url");
+    }
 }

@@ -109,7 +109,8 @@ public final class NoiseCommand implements Callable<Integer> {
                 (table, alert) ->
                         table.line(text(alert, "flaps"), Output.labels(alert.path("labels"))));
         String withoutCredentials =
-                String.valueOf(globals.url)
+                globals.address()
+                        .orElseThrow()
                         .replaceFirst("(^|//)[^/]*@", "$1")
                         .replaceFirst("/*([?#].*)?$", "");
         print(

@@ -45,6 +45,7 @@ public final class ApiServer implements AutoCloseable {
     private final HttpSender sender;
     private final Redaction redaction;
     private final Consumer<String> debug;
+    private String advice = "";
 
     /// A response of any status. The body of an unsuccessful one has secrets removed.
     public record Response(int status, String body) {
@@ -98,6 +99,10 @@ public final class ApiServer implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new CommandException("invalid server URL: " + e.getMessage());
         }
+    }
+
+    void adviseIfUnreachable(String words) {
+        advice = words;
     }
 
     /// Sends a `GET` request.
@@ -182,7 +187,9 @@ public final class ApiServer implements AutoCloseable {
             throw new CommandException(call + "the server closed the connection");
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandException(
-                    call + redaction.of(Objects.requireNonNullElse(e.getMessage(), e.toString())));
+                    call
+                            + redaction.of(Objects.requireNonNullElse(e.getMessage(), e.toString()))
+                            + advice);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandException(call + "interrupted");

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// The flags common to all subcommands, accepted before or after them.
 @Command(
@@ -28,8 +29,12 @@ import java.util.Map;
         versionProvider = Globals.Versions.class,
         description = "View and modify the current state of alerts, silences and rules.")
 public final class Globals implements AutoCloseable {
+    /// Where a member on this machine listens by default.
+    public static final String LOCAL_URL = "http://127.0.0.1:9093";
+
     private final Map<String, ApiServer> servers = new HashMap<>();
     private final Streams streams;
+    private final Optional<String> localUrl;
 
     @Option(
             names = "--date.format",
@@ -47,7 +52,10 @@ public final class Globals implements AutoCloseable {
     @Option(
             names = "--alertmanager.url",
             scope = ScopeType.INHERIT,
-            description = "URL of the Tocsin or Alertmanager server.")
+            description =
+                    "URL of the Tocsin or Alertmanager server. A command that needs one tries "
+                            + LOCAL_URL
+                            + ".")
     public @Nullable String url;
 
     @Option(
@@ -93,12 +101,34 @@ public final class Globals implements AutoCloseable {
             description = "No effect: promql format needs no flag.")
     boolean experimental;
 
-    public Globals(Streams streams) {
+    /// @param localUrl what a command that cannot work without a server calls if none is named
+    public Globals(Streams streams, Optional<String> localUrl) {
+        this.localUrl = localUrl;
         this.streams = streams;
     }
 
     public Streams streams() {
         return streams;
+    }
+
+    /// The URL for a command that cannot work without a server. An empty flag, as from an unset
+    /// variable, does not mean the local one.
+    public Optional<String> address() {
+        return Optional.ofNullable(url).or(() -> localUrl).filter(each -> !each.isEmpty());
+    }
+
+    /// The server at [#address].
+    public ApiServer server() {
+        ApiServer server =
+                server(
+                        address()
+                                .orElseThrow(() ->
+                                        new CommandException(
+                                                "required flag --alertmanager.url not provided")));
+        if (url == null) {
+            server.adviseIfUnreachable("; name another server with --alertmanager.url");
+        }
+        return server;
     }
 
     /// The server at a URL. Its client starts on first use and serves the rest of the command.
@@ -122,10 +152,8 @@ public final class Globals implements AutoCloseable {
 
     /// Returns a client for the configured server, after checking its version.
     public AlertmanagerApi api() {
-        if (url == null || url.isEmpty()) {
-            throw new CommandException("required flag --alertmanager.url not provided");
-        }
-        var http = server(url);
+
+        var http = server();
         var api = new AlertmanagerApi(http);
         if (versionCheck) {
             checkVersion(api);
@@ -135,10 +163,8 @@ public final class Globals implements AutoCloseable {
 
     /// Returns a client for Tocsin's own API.
     public TocsinApi own() {
-        if (url == null || url.isEmpty()) {
-            throw new CommandException("required flag --alertmanager.url not provided");
-        }
-        return new TocsinApi(server(url));
+
+        return new TocsinApi(server());
     }
 
     /// Whether JSON output was requested.

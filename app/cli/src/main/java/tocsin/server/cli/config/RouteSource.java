@@ -30,7 +30,7 @@ final class RouteSource {
             }
             return ConfigFiles.read(file, ConfigFiles.text(file)).pipeline().route();
         }
-        if (!served) {
+        if (globals.address().isEmpty()) {
             throw new CommandException(
                     "You have to specify one of --config.file or --alertmanager.url flags.");
         }

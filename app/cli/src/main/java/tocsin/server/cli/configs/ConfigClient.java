@@ -44,10 +44,7 @@ final class ConfigClient {
     }
 
     ConfigClient(Globals globals, TenantFlag tenant) {
-        if (globals.url == null || globals.url.isEmpty()) {
-            throw new CommandException("required flag --alertmanager.url not provided");
-        }
-        this.server = globals.server(globals.url);
+        this.server = globals.server();
         try {
             // An empty name, as from an unset variable, must not mean the default tenant.
             this.headers =
