@@ -10,6 +10,7 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
 import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.Detail.Attempt.Trigger;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
@@ -156,13 +157,22 @@ final class DeliveryEventRecorder {
         started(key);
         String why =
                 send.plan().reason().text() + (attempts == 0 ? "" : ", attempt " + (attempts + 1));
+        Trigger trigger =
+                switch (send.plan().reason()) {
+                    case FIRST -> Trigger.FIRST;
+                    case NEW_ALERTS -> Trigger.NEW_ALERTS;
+                    case SOME_RESOLVED, ALL_RESOLVED -> Trigger.RESOLVED_ALERTS;
+                    case REPEAT -> Trigger.REPEAT;
+                };
         Detail detail =
                 switch (send.lease()) {
-                    case LeaseResult.Granted _ -> new Detail.Attempt(why, Optional.empty());
+                    case LeaseResult.Granted _ ->
+                            new Detail.Attempt(trigger, why, Optional.empty());
                     case LeaseResult.HeldByPeer(var holder) ->
-                            new Detail.Attempt(why, Optional.of(holder));
+                            new Detail.Attempt(trigger, why, Optional.of(holder));
                     case LeaseResult.Unconfirmed _, LeaseResult.DiskError _ ->
-                            new Detail.Attempt(why + "; " + send.lease().text(), Optional.empty());
+                            new Detail.Attempt(
+                                    trigger, why + "; " + send.lease().text(), Optional.empty());
                 };
         history.add(event(Event.Kind.CLAIMED, key, send.plan().selection(), detail));
     }

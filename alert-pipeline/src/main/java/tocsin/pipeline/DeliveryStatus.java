@@ -8,10 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 
 /// Whether one integration was notified of an alert, in words. Times are RFC 3339, which pages and
 /// the CLI convert to local time.
@@ -135,7 +132,7 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
             return this;
         }
         return permanent
-                ? because(Reason.DELIVERY_REJECTED).and("the error is permanent")
+                ? because(Reason.DELIVERY_REJECTED).and("this error will not pass by itself")
                 : because(Reason.DELIVERY_EXPIRED).and("its time in the outbox ran out");
     }
 
@@ -161,25 +158,14 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
         return outlook.isEmpty() ? headline : headline + "; " + outlook;
     }
 
-    /// The integrations of a receiver are notified moments apart, so a verdict has the latest.
-    private String subject() {
-        return reason == Reason.SENT ? headline.replaceFirst(" at [-\\d]+T[\\d:]+Z", "") : headline;
-    }
-
     /// Joins the most important statuses into one sentence.
     public static String verdict(Collection<DeliveryStatus> statuses) {
         List<String> clauses =
                 statuses.stream()
                         .filter(status -> status.rank != Rank.UNUSED)
                         .sorted(Comparator.comparing(DeliveryStatus::rank))
-                        .collect(
-                                Collectors.toMap(
-                                        DeliveryStatus::subject,
-                                        DeliveryStatus::headline,
-                                        BinaryOperator.maxBy(Comparator.<String>naturalOrder()),
-                                        LinkedHashMap::new))
-                        .values()
-                        .stream()
+                        .map(DeliveryStatus::headline)
+                        .distinct()
                         .toList();
         String sentence =
                 clauses.stream()

@@ -31,6 +31,7 @@ import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
+import tocsin.pipeline.internal.SentSummary;
 import tocsin.pipeline.internal.late.LateAlerts;
 import tocsin.reason.Reason;
 import tocsin.receipt.internal.Receipt;
@@ -45,9 +46,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -98,6 +102,8 @@ final class Explainer {
     private final Instant now;
     private final Optional<String> missed;
     private final List<DeliveryStatus> statuses = new ArrayList<>();
+    private final Map<LogKey, Instant> deliveredAt = new HashMap<>();
+    private final SentSummary sends = new SentSummary();
 
     /// @param events the alert's history, oldest first; the notification log has only each group's
     ///   last notification
@@ -123,6 +129,10 @@ final class Explainer {
                 sources.current().config().route().match(alert.labels()).stream()
                         .map(this::route)
                         .toList();
+        statuses.replaceAll(each ->
+                each.reason() == Reason.SENT
+                        ? new DeliveryStatus(Rank.SENT, sends.text(), "", Reason.SENT)
+                        : each);
         String ended = alert.isExpired(now) ? "expired" : "resolved";
         return new Explanation(
                 view,
@@ -157,7 +167,9 @@ final class Explainer {
                         route,
                         route.groupKey(labels),
                         nextFlush.filter(_ -> isMember),
-                        missed.isPresent() ? skipped(route).orElse(Muted.NOT) : muted(inactive));
+                        missed.isPresent()
+                                ? skipped(route).orElse(Muted.NOT)
+                                : muted(route, inactive));
 
         int known = statuses.size();
         var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
@@ -346,6 +358,12 @@ final class Explainer {
                                             ? resolved(group, key, integration, last)
                                             : firing(group, key, last));
             status = refine.apply(status);
+            if (status.reason() == Reason.SENT) {
+                sends.add(receiver, Objects.requireNonNull(deliveredAt.get(key)));
+                // Other alerts of its group can still repeat an acknowledged one.
+                (group.muted().isEmpty() ? acknowledgement() : notRepeated(group))
+                        .ifPresent(sends::remark);
+            }
             statuses.add(status);
             explained.add(new Explanation.Ear(key.place(), last, status.text(), status.reason()));
         }
@@ -404,7 +422,9 @@ final class Explainer {
                 .of(key)
                 .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
                 .filter(_ -> !isHeldInMinority(key))
-                .flatMap(entry -> outbox.status(entry, cause(entry, key), group.nextFlush()))
+                .flatMap(entry ->
+                        outbox.status(
+                                entry, failures(entry, key), cause(entry, key), group.nextFlush()))
                 .or(() ->
                         group.nextFlush()
                                 .flatMap(_ -> notifications.waitsFor(key))
@@ -413,6 +433,21 @@ final class Explainer {
                                                 ? DeliveryStatus.waiting(
                                                         Reason.MINORITY_HOLD, local)
                                                 : outbox.queued(Optional.empty())));
+    }
+
+    /// Counts what the alert's timeline shows. The outbox counts for the whole group and is updated
+    /// less often, so it only stands in for a history that lacks the beginning.
+    private int failures(Letter entry, LogKey key) {
+        int count = 0;
+        for (Event event : events.reversed()) {
+            boolean isOwn =
+                    event.group().equals(key.group()) && event.receiver().equals(key.place());
+            if (event.kind() == Event.Kind.RECEIVED || (isOwn && event.kind().isDelivery())) {
+                return count > 0 ? count : entry.attempts();
+            }
+            count += isOwn && event.kind().isFailure() ? 1 : 0;
+        }
+        return Math.max(count, entry.attempts());
     }
 
     /// An error can quote any alert of its notification. A team therefore gets the one in its own
@@ -441,7 +476,7 @@ final class Explainer {
         Optional<Instant> sentAt = last.filter(LastTold::asFiring).map(LastTold::at);
         if (!group.muted().isEmpty()) {
             return sentAt.or(() -> lastDelivery(key).map(Event::at))
-                    .map(at -> sent(key, at).and("not repeated: " + group.muted().text()))
+                    .map(at -> sent(key, at).and(notRepeated(group).orElseThrow()))
                     .orElseGet(group.muted()::status);
         }
         if (sentAt.isEmpty()) {
@@ -454,9 +489,19 @@ final class Explainer {
                                             + " reached"));
         }
         DeliveryStatus sent = sent(key, sentAt.get());
-        return acknowledgement()
-                .map(text -> sent.and("not repeated: " + text))
+        return notRepeated(group)
+                .map(sent::and)
                 .orElseGet(() -> sent.withOutlook(repeat(group, key.receiver(), sentAt.get())));
+    }
+
+    private DeliveryStatus delivered(LogKey key, Instant at) {
+        deliveredAt.put(key, at);
+        return DeliveryStatus.sent(key.receiver(), at);
+    }
+
+    private Optional<String> notRepeated(Membership group) {
+        return (group.muted().isEmpty() ? acknowledgement() : Optional.of(group.muted().text()))
+                .map(text -> "not repeated: " + text);
     }
 
     /// Only the route's own receiver always gets repeats. Others do while a step or a failure leads
@@ -539,7 +584,7 @@ final class Explainer {
                 .or(() -> unreached(key))
                 .or(() -> deferred(key))
                 .or(() -> truncated(key))
-                .orElseGet(() -> DeliveryStatus.sent(key.receiver(), at));
+                .orElseGet(() -> delivered(key, at));
     }
 
     /// Empty unless the alert's last call or message is known to have reached nobody.
@@ -592,7 +637,7 @@ final class Explainer {
                                                                 event.description(), id)
                                                         && !Detail.Sent.isShadow(
                                                                 event.description()))
-                                .map(earlier -> DeliveryStatus.sent(key.receiver(), earlier.at()))
+                                .map(earlier -> delivered(key, earlier.at()))
                                 .orElseGet(
                                         () -> DeliveryStatus.leftOut(key.receiver(), last.at())));
     }
@@ -636,7 +681,15 @@ final class Explainer {
                         : " to close the incident, although " + group.muted().text();
         return resolution(
                 group.nextFlush()
-                        .map(at -> "will be sent at " + time(at) + despite)
+                        .map(at ->
+                                "will be sent at "
+                                        + time(at)
+                                        + (despite.isEmpty()
+                                                ? " (group_interval: "
+                                                        + DurationText.format(
+                                                                group.route().groupInterval())
+                                                        + ")"
+                                                : despite))
                         .orElse("not sent: the alert was muted when its group was flushed"));
     }
 
@@ -701,7 +754,7 @@ final class Explainer {
     }
 
     /// The first cause, in the order of the mute stages.
-    private Muted muted(String inactive) {
+    private Muted muted(Route route, String inactive) {
         List<Alert> inhibitors =
                 view.status().inhibitedBy().stream()
                         .flatMap(id -> sources.views().alert(id).stream())
@@ -721,7 +774,13 @@ final class Explainer {
                             + time(Collections.max(List.of(source.startsAt(), alert.startsAt()))));
         }
         if (!inactive.isEmpty()) {
-            return new Muted(Reason.TIME_MUTED, inactive);
+            boolean hasOtherRoutes =
+                    sources.current().config().route().match(alert.labels()).size() > 1;
+            return new Muted(
+                    Reason.TIME_MUTED,
+                    hasOtherRoutes
+                            ? "the route to " + route.receiver() + " is " + inactive
+                            : inactive);
         }
         return view.status().silencedBy().stream()
                 .flatMap(id -> sources.silences().get(id).stream())

@@ -30,11 +30,13 @@ record OutboxExplainer(
         Instant now) {
     /// The status of an outbox entry; empty if it is settled.
     ///
+    /// @param failures the attempts for this alert
     /// @param cause the error that the reader may see
-    Optional<DeliveryStatus> status(Letter entry, String cause, Optional<Instant> nextFlush) {
+    Optional<DeliveryStatus> status(
+            Letter entry, int failures, String cause, Optional<Instant> nextFlush) {
         Detail.Failed failure = ReleasedWording.failure(entry.cause());
         DeliveryStatus failing =
-                DeliveryStatus.failing(key.receiver(), entry.attempts(), cause, failure.shadow());
+                DeliveryStatus.failing(key.receiver(), failures, cause, failure.shadow());
         return switch (entry.state()) {
             case PENDING, ASKED ->
                     Optional.of(
@@ -49,7 +51,10 @@ record OutboxExplainer(
                                                     Reason.DELIVERY_EXPIRED, entry.cause()))
                                     .withOutlook(
                                             nextFlush
-                                                    .map(at -> "will retry at " + time(at))
+                                                    .map(at ->
+                                                            "after a fix, the group flush at "
+                                                                    + time(at)
+                                                                    + " will send it")
                                                     .orElse("retry it from the outbox")));
             case DROPPED ->
                     Optional.of(

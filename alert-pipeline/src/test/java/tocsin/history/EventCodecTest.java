@@ -108,7 +108,10 @@ final class EventCodecTest {
                     new Case(
                             Kind.CLAIMED,
                             "first notification; lease held by member b",
-                            new Detail.Attempt("first notification", Optional.of("b"))),
+                            new Detail.Attempt(
+                                    Detail.Attempt.Trigger.FIRST,
+                                    "first notification",
+                                    Optional.of("b"))),
                     new Case(
                             Kind.DELIVERED,
                             "shadow mode: recorded, not sent",

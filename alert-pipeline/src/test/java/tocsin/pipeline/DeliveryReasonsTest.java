@@ -160,7 +160,7 @@ final class DeliveryReasonsTest {
         assertReason(
                 post("Down", "1", 15),
                 Reason.DELIVERY_REJECTED,
-                "(status 400); the error is permanent");
+                "(status 400); this error will not pass by itself");
     }
 
     @Test

@@ -96,7 +96,10 @@ public final class HistorySeed {
                         alerts,
                         group,
                         integration,
-                        new Detail.Attempt("first notification", Optional.empty())));
+                        new Detail.Attempt(
+                                Detail.Attempt.Trigger.FIRST,
+                                "first notification",
+                                Optional.empty())));
         sender.add(
                 Event.of(
                         at.plusSeconds(31),
@@ -112,7 +115,10 @@ public final class HistorySeed {
                         alerts,
                         group,
                         integration,
-                        new Detail.Attempt("first notification, attempt 2", Optional.empty())));
+                        new Detail.Attempt(
+                                Detail.Attempt.Trigger.FIRST,
+                                "first notification, attempt 2",
+                                Optional.empty())));
         sender.add(
                 Event.of(
                                 at.plusSeconds(33),

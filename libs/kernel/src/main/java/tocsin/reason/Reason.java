@@ -180,7 +180,9 @@ public enum Reason {
     /// The rule's group has `paused: true`.
     RULE_PAUSED("paused"),
     /// A reload or an upload changed a rule or the routing.
-    CONFIG_CHANGED("changed");
+    CONFIG_CHANGED("changed"),
+    /// No such alert has arrived, and its rule is left to another program, such as Prometheus.
+    RULE_ELSEWHERE("not received");
 
     private final String summary;
 

@@ -130,9 +130,19 @@ public sealed interface Detail extends Description {
 
     /// An attempt started.
     ///
-    /// @param why the reason to send, and any problem with the lease; names no alert
+    /// @param trigger the reason to send
+    /// @param why that reason in words, and any problem with the lease; names no alert
     /// @param leaseHolder the peer that holds the lease nevertheless
-    record Attempt(String why, Optional<String> leaseHolder) implements Detail {
+    record Attempt(Trigger trigger, String why, Optional<String> leaseHolder) implements Detail {
+        /// The planner's reasons. Their names are stored.
+        public enum Trigger {
+            FIRST,
+            NEW_ALERTS,
+            RESOLVED_ALERTS,
+            REPEAT,
+            UNKNOWN
+        }
+
         @Override
         public String text() {
             return why + leaseHolder.map(member -> "; lease held by member " + member).orElse("");

@@ -1,5 +1,6 @@
 package tocsin.history.internal.detail;
 
+import tocsin.history.internal.detail.Detail.Attempt.Trigger;
 import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.reason.Reason;
@@ -37,9 +38,10 @@ public final class DetailCodec {
             case Detail.IncidentOpen(var firing) -> into.number(9).number(firing);
             case Detail.IncidentSkipped(var reason, var why, var origin) ->
                     into.number(10).text(reason.code()).text(why).text(origin);
-            case Detail.Attempt(var why, var holder) -> {
+            case Detail.Attempt(var trigger, var why, var holder) -> {
                 into.number(11).text(why).flag(holder.isPresent());
                 holder.ifPresent(into::text);
+                into.text(trigger.name());
             }
             case Detail.Sent sent -> {
                 into.number(12).text(sent.reply()).flag(sent.shadow());
@@ -87,10 +89,7 @@ public final class DetailCodec {
             case 8 -> new Detail.LeaseHeld(fields.text());
             case 9 -> new Detail.IncidentOpen((int) fields.number());
             case 10 -> new Detail.IncidentSkipped(reason(fields), fields.text(), fields.text());
-            case 11 ->
-                    new Detail.Attempt(
-                            fields.text(),
-                            fields.flag() ? Optional.of(fields.text()) : Optional.empty());
+            case 11 -> attempt(fields);
             case 12 ->
                     new Detail.Sent(
                             fields.text(),
@@ -107,6 +106,21 @@ public final class DetailCodec {
             case 15 -> refired(fields.text(), text);
             default -> new Detail.Unknown(text);
         };
+    }
+
+    private static Detail attempt(FieldReader fields) {
+        String why = fields.text();
+        Optional<String> holder = fields.flag() ? Optional.of(fields.text()) : Optional.empty();
+        if (!fields.hasMore()) {
+            return ReleasedWording.attempt(why, holder);
+        }
+        String name = fields.text();
+        Trigger trigger =
+                Stream.of(Trigger.values())
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElse(Trigger.UNKNOWN);
+        return new Detail.Attempt(trigger, why, holder);
     }
 
     private static Detail refired(String name, String text) {

@@ -1,5 +1,6 @@
 package tocsin.history.internal.detail;
 
+import tocsin.history.internal.detail.Detail.Attempt.Trigger;
 import tocsin.labels.Fingerprint;
 import tocsin.reason.Reason;
 
@@ -105,7 +106,7 @@ public final class ReleasedWording {
                                     CLAIMED,
                                     text,
                                     found ->
-                                            new Detail.Attempt(
+                                            attempt(
                                                     found.group(1),
                                                     Optional.ofNullable(found.group(2))));
                     case "delivered" -> match(DELIVERED, text, ReleasedWording::sent);
@@ -122,6 +123,25 @@ public final class ReleasedWording {
                     default -> Optional.empty();
                 };
         return detail.orElseGet(() -> new Detail.Unknown(text));
+    }
+
+    /// An attempt of a release up to 0.5.0, which stored its reason only in words.
+    static Detail attempt(String why, Optional<String> leaseHolder) {
+        Trigger trigger =
+                switch (why.split("[,;]", 2)[0]) {
+                    case "first notification" -> Trigger.FIRST;
+                    case "new alerts added" -> Trigger.NEW_ALERTS;
+                    case "some alerts resolved", "all alerts resolved" -> Trigger.RESOLVED_ALERTS;
+                    case "repeat interval elapsed" -> Trigger.REPEAT;
+                    default -> Trigger.UNKNOWN;
+                };
+        return new Detail.Attempt(trigger, why, leaseHolder);
+    }
+
+    /// Whether a delivery only logged a resolution, for an integration without `send_resolved`.
+    /// Every release records that in place of a reply.
+    public static boolean isOnlyLogged(Detail.Sent sent) {
+        return sent.reply().equals("not sent: send_resolved is false");
     }
 
     /// The error of a failed attempt or of an outbox entry.

@@ -948,6 +948,7 @@ components:
         warnings: {type: array, items: {type: string}}
         rules: {type: array, items: {$ref: "#/components/schemas/RuleExplanation"}}
         alerts: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
+        stories: {type: array, description: The fingerprints of the alerts that have the same answer, items: {type: object, required: [alerts], properties: {alerts: {type: array, items: {type: string}}}}}
         more: {type: boolean}
     ReasonCode: {type: string, description: "Where a sample, rule, alert or notification stopped. The manual lists the codes, and later releases may add more"}
     PathFinding:
@@ -957,6 +958,7 @@ components:
         stage: {type: string, description: "rule, alert, route, group, muting, on-call or notification. Later releases may add more"}
         kind: {type: string, description: "decision, near-miss, trigger or difference. Later releases may add more"}
         title: {type: string, description: A heading for people}
+        notable: {type: boolean, description: Whether a short answer shows it besides the verdict}
         text: {type: string}
     ExplainNote:
       type: object
@@ -990,6 +992,7 @@ components:
       type: object
       required: [at, lastAt, count, type, host]
       properties:
+        title: {type: string, description: "The type for people, such as recorded for a delivery that contacted nobody"}
         at: {type: string, format: date-time}
         lastAt: {type: string, format: date-time}
         count: {type: integer}

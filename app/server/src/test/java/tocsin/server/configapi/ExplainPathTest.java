@@ -322,11 +322,15 @@ class ExplainPathTest {
                     Edited | expr from lag > 1000 to lag > 500
                     NewName | in place of OldName
                     Handoff | The shift of ana in db did not apply, because of the override
-                    Grown | The escalation of pager did not apply
                     Early&filter=i%3D7 | the nearest Early has i="1"
                     """)
     void thePathHasTheCause(String filter, String words) throws Exception {
         assertThat(await(filter, words).path("verdict").asText()).isNotBlank();
+    }
+
+    @Test
+    void theStepsOfAnotherReceiverAreNoNearMiss() throws Exception {
+        assertThat(sentences(await("Grown", "Sent to"))).doesNotContain("pager");
     }
 
     @Test

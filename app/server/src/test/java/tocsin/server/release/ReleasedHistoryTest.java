@@ -56,7 +56,11 @@ final class ReleasedHistoryTest {
         assertThat(details(Event.Kind.HELD))
                 .contains(new Detail.LeaseHeld("peer"), new Detail.IncidentOpen(1));
         assertThat(details(Event.Kind.CLAIMED))
-                .contains(new Detail.Attempt("new alerts added", Optional.empty()));
+                .contains(
+                        new Detail.Attempt(
+                                Detail.Attempt.Trigger.NEW_ALERTS,
+                                "new alerts added",
+                                Optional.empty()));
         assertThat(details(Event.Kind.TOLD_ELSEWHERE))
                 .contains(new Detail.SentByPeer("peer", 2, 0), new Detail.SentByPeer("peer", 0, 1));
         assertThat(details(Event.Kind.DELIVERED))

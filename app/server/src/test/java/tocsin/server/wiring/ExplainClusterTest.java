@@ -137,9 +137,12 @@ class ExplainClusterTest {
     void everyMemberShowsTheFoldedAttemptsAndTheLastSuccess() throws Exception {
         await(API + "/receivers", "lastSuccess");
         for (String member : members) {
-            assertThat(get(member, "/explain?filter=NodeDown"))
+            String page = get(member, "/explain?filter=NodeDown");
+            assertThat(page.substring(page.indexOf("class=\"timeline\"")))
+                    .containsOnlyOnce("code 503");
+            assertThat(page)
                     .contains("Sent to pager at", "2 times, last at", "&lt;b&gt;db1")
-                    .containsOnlyOnce("code 503")
+                    .containsPattern("class=\"verdict\".*failed attempts had delayed it.*code 503")
                     .doesNotContainPattern("\\p{XDigit}{8}-\\p{XDigit}{4}-");
         }
     }

@@ -1,22 +1,22 @@
 package tocsin.server.explain;
 
-import static tocsin.pipeline.DeliveryStatus.asClause;
-
+import tocsin.history.Event;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.Explanation;
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.Finding.Weight;
 import tocsin.server.explain.path.PathTracer;
+import tocsin.server.explain.path.Stage;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// What happened to one alert.
 ///
@@ -35,31 +35,78 @@ public record AlertReport(
         List<EventLine> history,
         boolean truncated,
         PathTracer.Trace trace) {
-    /// The outcomes that a near miss or the cause of a notification can account for.
-    private static final Set<Reason> ROUTED =
-            EnumSet.of(
-                    Reason.SENT,
-                    Reason.NO_INTEGRATIONS,
-                    Reason.GROUP_WAIT,
-                    Reason.GROUP_INTERVAL,
-                    Reason.TIME_MUTED,
-                    Reason.NOT_NEEDED);
+    private static final Pattern TIME = Pattern.compile("\\d{4}-[-\\d]+T[\\d:.]+Z");
 
-    /// The outcome with its most unusual cause.
+    /// The outcome with its causes.
     public String verdict() {
-        return outcome + lead().map(text -> "; " + text).orElse("");
+        return outcome + clauses();
     }
 
-    /// The cause of the last notification or else a near miss, as a clause, if it is unusual.
-    Optional<String> lead() {
-        Stream<Finding> lastSend =
-                path().stream().filter(each -> each.kind() == Finding.Kind.TRIGGER).limit(1);
-        Stream<Finding> misses =
-                path().stream().filter(each -> each.kind() == Finding.Kind.NEAR_MISS);
-        return Stream.concat(lastSend, misses)
-                .filter(each -> each.leads() && ROUTED.contains(reason))
+    String clauses() {
+        return causes().stream().map(each -> "; " + each.clause()).collect(Collectors.joining());
+    }
+
+    private List<Finding> causes() {
+        return Verdicts.causes(cause(), path());
+    }
+
+    /// That of the first cause in the verdict.
+    Weight weight() {
+        return causes().stream().map(Finding::weight).findFirst().orElse(Weight.NONE);
+    }
+
+    /// The verdict without its ordinary causes, for a page that draws those.
+    public String headline() {
+        return weight() == Weight.ORDINARY ? outcome : verdict();
+    }
+
+    /// What a short answer shows besides the verdict.
+    public List<Finding> notable() {
+        List<Finding> said = causes();
+        return path().stream()
+                .filter(each -> each.isNotable() && !said.contains(each))
+                .filter(each -> each.leads() || each.stage().compareTo(reached()) <= 0)
+                .toList();
+    }
+
+    /// The last stage that it has reached.
+    public Stage reached() {
+        return Verdicts.stage(reason);
+    }
+
+    /// The stage that stopped it, or that made its notification unusual.
+    public Stage deciding() {
+        return causes().stream()
+                .filter(each -> each.leads() && reason == Reason.SENT)
+                .map(Finding::stage)
                 .findFirst()
-                .map(each -> asClause(each.text()));
+                .orElseGet(this::reached);
+    }
+
+    /// The receivers of its routes.
+    public List<String> receivers() {
+        return current.map(found -> found.ways().stream().map(Explanation.Way::receiver))
+                .orElseGet(() ->
+                        history.stream()
+                                .map(EventLine::event)
+                                .filter(each -> each.kind() == Event.Kind.GROUPED)
+                                .map(Event::receiver))
+                .distinct()
+                .toList();
+    }
+
+    /// Equal for alerts whose answers differ only in their labels and times.
+    List<Object> story() {
+        return List.of(
+                name(),
+                state,
+                receivers(),
+                TIME.matcher(outcome).replaceAll(""),
+                causes().stream()
+                        .filter(Finding::leads)
+                        .limit(1)
+                        .map(each -> List.of(each.stage(), each.kind(), each.weight()))
+                        .toList());
     }
 
     /// What each stage decided.

@@ -6,6 +6,7 @@ import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.internal.Rejection;
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
@@ -20,6 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says how the running configuration differs from the files, and from what ran earlier.
@@ -40,6 +43,22 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
                 .limit(MAX_SHOWN)
                 .map(each -> new Cause(each.reason(), Words.sentence(each.text())))
                 .toList();
+    }
+
+    /// A file without rules that waits for a reload, and that can concern an alert.
+    Optional<String> unloadedRouting(Labels alert) {
+        Set<String> ruleFiles =
+                files.differences().stream()
+                        .filter(each -> each.rule().isPresent())
+                        .map(FileDifference::file)
+                        .collect(Collectors.toSet());
+        return files.differences().stream()
+                .filter(each ->
+                        each.cause().reason() == Reason.NOT_RELOADED
+                                && !ruleFiles.contains(each.file())
+                                && each.team().map(team -> team.contains(alert)).orElse(true))
+                .map(each -> Words.sentence(each.cause().text()))
+                .findFirst();
     }
 
     /// The other versions of a loaded rule, and of the recording rules that it reads.

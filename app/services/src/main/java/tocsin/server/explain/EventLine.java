@@ -3,6 +3,8 @@ package tocsin.server.explain;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
+import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
@@ -28,6 +30,14 @@ public record EventLine(
         int count,
         Instant lastAt) {
     private record Destination(String group, String receiver) {}
+
+    /// The event's type for people. It is `delivered` only if a receiver was contacted.
+    public String title() {
+        return event.description() instanceof Detail.Sent sent
+                        && (sent.shadow() || ReleasedWording.isOnlyLogged(sent))
+                ? "recorded"
+                : event.kind().type();
+    }
 
     /// Folds repeated attempts and notifications, and omits the coordination between members.
     ///

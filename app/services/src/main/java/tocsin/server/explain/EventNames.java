@@ -114,8 +114,8 @@ final class EventNames {
                     new Detail.Silenced(
                             ids.stream().map(id -> silences.getOrDefault(id, id)).toList());
             case Detail.LeaseHeld(String member) -> new Detail.LeaseHeld(history.host(member));
-            case Detail.Attempt(String why, var holder) ->
-                    new Detail.Attempt(why, holder.map(history::host));
+            case Detail.Attempt(var trigger, String why, var holder) ->
+                    new Detail.Attempt(trigger, why, holder.map(history::host));
             case Detail.SentByPeer(String member, int firing, int resolved) ->
                     new Detail.SentByPeer(history.host(member), firing, resolved);
             case Detail.Sent sent -> sent.with(sent.kept().map(KeptAlerts::unlisted));

@@ -2,14 +2,17 @@ package tocsin.server.explain;
 
 import static tocsin.pipeline.DeliveryStatus.asClause;
 
+import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.Finding.Weight;
 import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +55,23 @@ public record ExplainReport(
     /// The verdict on one of its alerts, which includes what its rule adds if it is the only one.
     public String verdictOf(AlertReport alert) {
         return dropped == 0 && inVerdict().equals(List.of(alert)) ? verdict() : alert.verdict();
+    }
+
+    /// The alerts, where those with the same answer are together. The active come first, and among
+    /// them those that were not sent.
+    public List<List<AlertReport>> stories() {
+        return List.copyOf(
+                alerts.stream()
+                        .sorted(
+                                Comparator.comparing((AlertReport each) -> !each.isActive(at))
+                                        .thenComparing(each -> each.reason() == Reason.SENT)
+                                        .thenComparing(AlertReport::weight))
+                        .collect(
+                                Collectors.groupingBy(
+                                        AlertReport::story,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()))
+                        .values());
     }
 
     /// The reason that the verdict gives first.
@@ -127,11 +147,17 @@ public record ExplainReport(
                 .filter(last -> last.changedWithin(RECENT_ALERT, at))
                 .flatMap(last ->
                         last.reason() == Reason.SENT
-                                ? Optional.of(
-                                        own.and("its last alert was " + asClause(last.outcome())))
+                                ? Optional.of(afterSent(own, last))
                                 : Optional.of(last.cause().and("now " + asClause(rule.verdict())))
                                         .filter(_ -> rule.reason() == Reason.CONDITION_FALSE))
                 .orElse(own);
+    }
+
+    /// That the condition is false again says less than what became of the notifications.
+    private static Cause afterSent(Cause rule, AlertReport last) {
+        return rule.reason() == Reason.CONDITION_FALSE && last.weight() == Weight.DECISIVE
+                ? new Cause(rule.reason(), last.verdict())
+                : rule.and("its last alert was " + asClause(last.outcome()));
     }
 
     private Cause summarize(List<Cause> causes) {
@@ -147,22 +173,22 @@ public record ExplainReport(
         List<Map.Entry<Reason, Long>> counts = count(causes);
         String all = causes.size() + (more ? " listed alerts" : " alerts");
         if (counts.size() == 1) {
-            Cause first = causes.getFirst();
+            AlertReport first =
+                    inVerdict().stream()
+                            .min(Comparator.comparing(AlertReport::weight))
+                            .orElseThrow();
+            boolean isOneStory =
+                    inVerdict().stream().map(AlertReport::story).distinct().count() == 1;
             return new Cause(
                     first.reason(),
-                    "%s (all %s %s)".formatted(first.text(), all, first.reason().summary())
-                            + inVerdict().stream()
-                                    .flatMap(alert ->
-                                            alert
-                                                    .lead()
-                                                    .map(text ->
-                                                            "; as for "
-                                                                    + Words.alert(alert.labels())
-                                                                    + ", "
-                                                                    + text)
-                                                    .stream())
-                                    .findFirst()
-                                    .orElse(""));
+                    isOneStory
+                            ? "%s (all %s)%s".formatted(first.outcome(), all, first.clauses())
+                            : "All %s %s; %s: %s"
+                                    .formatted(
+                                            all,
+                                            first.reason().summary(),
+                                            distinguished(first),
+                                            asClause(first.verdict())));
         }
         List<String> parts =
                 counts.stream()
@@ -181,6 +207,17 @@ public record ExplainReport(
                                 String.join(", ", parts.subList(0, parts.size() - 1)),
                                 parts.getLast(),
                                 asClause(example.text())));
+    }
+
+    /// An alert's labels without those that all have in common.
+    private String distinguished(AlertReport alert) {
+        List<String> names =
+                inVerdict().stream()
+                        .flatMap(other -> Words.differing(alert.labels(), other.labels()).stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return Words.alert(alert.labels().retain(names).with(Labels.ALERT_NAME, alert.name()));
     }
 
     private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {

@@ -128,12 +128,14 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         .toList();
         Set<String> explained = failed.stream().map(RuleReport::name).collect(Collectors.toSet());
 
+        var external = new ExternalRules(source, input.groups(), input.differences().files());
         Stream<RuleReport> missing =
                 Stream.concat(
                         failed.stream(),
                         input.absent()
                                 .rules(matchers)
-                                .filter(rule -> !explained.contains(rule.name())));
+                                .filter(rule -> !explained.contains(rule.name()))
+                                .flatMap(rule -> external.corrected(rule, alerts).stream()));
         List<RuleReport> found =
                 Stream.concat(diagnose(selected, input, at).stream(), missing)
                         .limit(MAX_RULES)
@@ -161,6 +163,11 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 heartbeats.stream().findFirst().filter(_ -> found.isEmpty() && alerts.isEmpty());
         notes.addAll(heartbeats);
         heartbeat.ifPresent(notes::remove);
+        boolean isUnknown = found.isEmpty() && alerts.isEmpty() && heartbeat.isEmpty();
+        List<String> suggestions = isUnknown ? suggestions(matchers) : List.of();
+        if (isUnknown && unlisted.isEmpty() && suggestions.isEmpty() && notes.isEmpty()) {
+            external.note().ifPresent(notes::add);
+        }
         return new ExplainReport(
                 input.rejections().at(),
                 found,
@@ -171,9 +178,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 candidates.size() > MAX_ALERTS || selected.size() > MAX_RULES,
                 notes,
                 warnings,
-                found.isEmpty() && alerts.isEmpty() && heartbeat.isEmpty()
-                        ? suggestions(matchers)
-                        : List.of());
+                suggestions);
     }
 
     private Optional<PathTracer> tracer(InputDiagnosis input, Optional<Instant> at) {
@@ -182,7 +187,17 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         new PathTracer(
                                 config,
                                 source.history(),
-                                Episodes.of(source, rules, input.groups(), at)));
+                                Episodes.of(source, rules, input.groups(), at),
+                                alert -> staleness(input, alert, at)));
+    }
+
+    private static Optional<String> staleness(
+            InputDiagnosis input, Labels alert, Optional<Instant> at) {
+        return input.loads().notes().stream()
+                        .anyMatch(each -> each.reason() == Reason.RELOAD_FAILED)
+                ? Optional.of(
+                        "The last reload failed, so the earlier configuration is still in force")
+                : input.differences().unloadedRouting(alert).filter(_ -> at.isEmpty());
     }
 
     private List<AlertReport> reports(
@@ -241,9 +256,11 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
 
     private static List<Cause> notes(
             InputDiagnosis input,
-            List<RuleReport> rules,
+            List<RuleReport> found,
             List<AlertReport> alerts,
             Optional<Instant> at) {
+        List<RuleReport> rules =
+                found.stream().filter(rule -> rule.reason() != Reason.RULE_ELSEWHERE).toList();
         var notes = new LinkedHashSet<Cause>();
         rules.forEach(rule -> notes.addAll(rule.notes()));
         if (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.group().isEmpty())) {
@@ -392,12 +409,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                                 past.withRejectedUpdate(new Cause(found.reason(), found.verdict())))
                         .orElseGet(past::cause);
         boolean rejected = decisive.isEmpty() && past.state().equals(PastState.REJECTED);
-        var traced =
-                new TracedAlert(
-                        labels,
-                        events,
-                        current.filter(found -> found.state().equals("firing")),
-                        at.orElseGet(source::now));
+        var traced = new TracedAlert(labels, events, current, at.orElseGet(source::now));
         return Optional.of(
                 new AlertReport(
                         id,

@@ -8,9 +8,11 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.Rejection;
 import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.pipeline.internal.SentSummary;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
 
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,6 +46,7 @@ final class PastState {
     private final Routing routing;
     private final Map<Destination, DeliveryStatus> statuses = new LinkedHashMap<>();
     private final Map<Destination, Integer> failures = new HashMap<>();
+    private final Map<Destination, Event> pages = new HashMap<>();
     private final Map<Destination, Event> muting = new LinkedHashMap<>();
 
     private final Instant now;
@@ -246,8 +250,11 @@ final class PastState {
                     DeliveryStatus.leftOut(event.receiverName(), event.at()),
                     PastState::unlessSent);
         } else if (asFiring) {
+            pages.put(destination, event);
             statuses.put(destination, DeliveryStatus.sent(event.receiverName(), event.at()));
-        } else if (recovered || !statuses.containsKey(destination)) {
+        } else if ((recovered || !statuses.containsKey(destination))
+                && !(event.description() instanceof Detail.Sent sent
+                        && ReleasedWording.isOnlyLogged(sent))) {
             statuses.put(
                     destination, DeliveryStatus.resolutionSent(event.receiverName(), event.at()));
         }
@@ -296,8 +303,13 @@ final class PastState {
                     Rejection.of(event).map(Rejection::reason).orElse(Reason.UNKNOWN),
                     "Rejected at " + time(event.at()) + ": " + event.detail());
         }
-        var all = new ArrayList<>(statuses.values());
-        muting.forEach((route, event) -> all.add(muted(route, event)));
+        List<DeliveryStatus> all = withSendsJoined();
+        muting.forEach((route, event) -> {
+            // After the end there is no repeat to stop.
+            if (!wasSent(route) || end.filter(last -> last.at().isBefore(event.at())).isEmpty()) {
+                all.add(muted(route, event));
+            }
+        });
         Cause cause = new Cause(DeliveryStatus.reason(all), DeliveryStatus.verdict(all));
         if (all.stream().allMatch(each -> each.reason() == Reason.RESOLUTION_SENT)) {
             DeliveryStatus status = unattempted();
@@ -317,6 +329,22 @@ final class PastState {
                                         .orElse("")
                                 + end.map(event -> "; " + state() + " at " + time(event.at()))
                                         .orElse("")));
+    }
+
+    private List<DeliveryStatus> withSendsJoined() {
+        var sends = new SentSummary();
+        statuses.forEach((destination, status) -> {
+            if (status.reason() == Reason.SENT) {
+                Event page = Objects.requireNonNull(pages.get(destination));
+                sends.add(page.receiverName(), page.at());
+            }
+        });
+        var all = new ArrayList<>(statuses.values());
+        all.replaceAll(each ->
+                each.reason() == Reason.SENT
+                        ? new DeliveryStatus(each.rank(), sends.text(), "", Reason.SENT)
+                        : each);
+        return all;
     }
 
     /// Explains an occurrence for which no firing notification was attempted.
@@ -422,26 +450,31 @@ final class PastState {
     }
 
     private DeliveryStatus muted(Destination route, Event event) {
+        String muted =
+                groups.size() > 1 ? "the route to " + route.receiver() + " was muted" : "muted";
         String reason =
-                (event.kind() == Event.Kind.TIME_MUTED ? "muted" : event.kind().word())
+                (event.kind() == Event.Kind.TIME_MUTED ? muted : event.kind().word())
                         + " "
                         + names.describe(event)
                         + " since "
                         + time(event.at());
-        boolean wasSent =
-                statuses.entrySet().stream()
-                        .anyMatch(each ->
-                                each.getKey().group().equals(route.group())
-                                        && each.getValue().rank() == DeliveryStatus.Rank.SENT);
+
         Reason typed =
                 switch (event.kind()) {
                     case INHIBITED -> Reason.INHIBITED;
                     case SILENCED -> Reason.SILENCED;
                     default -> Reason.TIME_MUTED;
                 };
-        return wasSent
+        return wasSent(route)
                 ? new DeliveryStatus(
                         DeliveryStatus.Rank.NOT_SENT, "Not repeated: " + reason, "", typed)
                 : DeliveryStatus.notSent(typed, reason);
+    }
+
+    private boolean wasSent(Destination route) {
+        return statuses.entrySet().stream()
+                .anyMatch(each ->
+                        each.getKey().group().equals(route.group())
+                                && each.getValue().rank() == DeliveryStatus.Rank.SENT);
     }
 }

@@ -2,6 +2,7 @@ package tocsin.server.explain;
 
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.Stage;
 
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,15 @@ public record RuleReport(
                 "Not evaluated: " + cause.text(),
                 List.of(),
                 List.of());
+    }
+
+    /// What a short answer shows besides the verdict.
+    public List<Finding> notable() {
+        return path.stream()
+                .filter(each ->
+                        each.kind() != Finding.Kind.DECISION
+                                || (each.stage() != Stage.RULE && reason != Reason.FIRING))
+                .toList();
     }
 
     /// Whether only the history knows it. A rule that is loaded explains more.

@@ -127,9 +127,11 @@ final class PastReasonsTest {
 
     @Test
     void severalAlertsAreCountedByOutcome() {
-        Cause early = new Cause(Reason.SENT, "Sent early");
-        Cause late = new Cause(Reason.SENT, "Sent late");
-        assertThat(summary(early, late, late)).isEqualTo("Sent early (all 3 alerts sent)");
+        Cause early = new Cause(Reason.SENT, "Sent at " + at(0));
+        Cause late = new Cause(Reason.SENT, "Sent at " + at(1));
+        assertThat(summary(early, late, late)).isEqualTo(early.text() + " (all 3 alerts)");
+        assertThat(summary(early, new Cause(Reason.SENT, "Sent elsewhere")))
+                .startsWith("All 2 alerts sent; Down: sent at");
         assertThat(summary(early, late, new Cause(Reason.INHIBITED, "Not sent: inhibited by X")))
                 .isEqualTo("3 alerts: 2 sent and 1 inhibited (not sent: inhibited by X)");
     }
@@ -173,7 +175,14 @@ final class PastReasonsTest {
                                 Reason.INHIBITED,
                         inGroup(30, Kind.TIME_MUTED, "pager", new Detail.Note("by x")),
                                 Reason.TIME_MUTED,
-                        inGroup(30, Kind.CLAIMED, PAGER, new Detail.Attempt("", Optional.empty())),
+                        inGroup(
+                                        30,
+                                        Kind.CLAIMED,
+                                        PAGER,
+                                        new Detail.Attempt(
+                                                Detail.Attempt.Trigger.FIRST,
+                                                "",
+                                                Optional.empty())),
                                 Reason.SENDING,
                         inGroup(
                                         30,

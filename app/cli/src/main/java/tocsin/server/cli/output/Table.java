@@ -29,6 +29,12 @@ public final class Table {
     }
 
     public void print(PrintStream out) {
+        rows().forEach(row -> out.print(row + "\n"));
+    }
+
+    /// The padded lines, without their line ends.
+    public List<String> rows() {
+        var rows = new ArrayList<String>();
         int columns = lines.stream().mapToInt(List::size).max().orElse(0);
         int[] widths = new int[columns];
         for (int row = 0; row < lines.size(); row++) {
@@ -43,8 +49,9 @@ public final class Table {
                 int pad = i < padded(row) ? widths[i] + 2 - width(line.get(i)) : 0;
                 text.append(line.get(i)).repeat(' ', pad);
             }
-            out.print(text.append('\n'));
+            rows.add(text.toString());
         }
+        return rows;
     }
 
     /// How many cells of a line are padded.

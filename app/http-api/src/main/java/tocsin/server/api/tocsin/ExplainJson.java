@@ -35,6 +35,15 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         context(report);
         JsonFields.objects(
                 json, "alerts", report.alerts(), each -> alert(each, report.verdictOf(each)));
+        JsonFields.objects(
+                json,
+                "stories",
+                report.stories(),
+                story ->
+                        JsonFields.strings(
+                                json,
+                                "alerts",
+                                story.stream().map(AlertReport::fingerprint).toList()));
         json.writeBooleanField("more", report.more());
     }
 
@@ -65,10 +74,10 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         json.writeStringField("state", rule.state().word());
         json.writeStringField("verdict", rule.verdict());
         json.writeStringField("code", rule.reason().code());
-        path(rule.path());
+        path(rule.path(), rule.notable());
     }
 
-    private void path(List<Finding> path) throws IOException {
+    private void path(List<Finding> path, List<Finding> notable) throws IOException {
         JsonFields.objects(
                 json,
                 "path",
@@ -78,6 +87,7 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
                     json.writeStringField("kind", finding.kind().word());
                     json.writeStringField("title", finding.title());
                     json.writeStringField("text", finding.text());
+                    json.writeBooleanField("notable", notable.contains(finding));
                 });
     }
 
@@ -88,7 +98,7 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         json.writeStringField("fingerprint", alert.fingerprint().toString());
         json.writeStringField("state", alert.state());
         JsonFields.labels(json, "labels", alert.labels());
-        path(alert.path());
+        path(alert.path(), alert.notable());
         if (alert.current().isPresent()) {
             current(alert.current().get());
         }
@@ -98,6 +108,7 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
                 alert.timeline(),
                 line -> {
                     summary(line);
+                    json.writeStringField("title", line.title());
                     json.writeNumberField("count", line.count());
                     json.writeStringField("lastAt", line.lastAt().toString());
                 });

@@ -1,12 +1,28 @@
 package tocsin.server.explain.path;
 
+import static tocsin.pipeline.DeliveryStatus.asClause;
+
 import java.util.Locale;
 
 /// One line of an alert's path.
 ///
-/// @param leads whether it is unusual enough to be part of the verdict
+/// @param weight how probably it is what the reader asks about
+/// @param clause what a verdict says of it
+public record Finding(Stage stage, Kind kind, String text, Weight weight, String clause) {
+    /// The order in which findings get into a verdict.
+    public enum Weight {
+        /// It is on record as the cause of what happened last.
+        DECISIVE,
+        /// It looks like an oversight.
+        LIKELY,
+        /// It is unusual, but may be intended.
+        POSSIBLE,
+        /// The configuration at its normal work, which is the answer if nothing is unusual.
+        ORDINARY,
+        /// No verdict has it.
+        NONE
+    }
 
-public record Finding(Stage stage, Kind kind, String text, boolean leads) {
     /// The answers that a stage can give.
     public enum Kind {
         DECISION,
@@ -21,18 +37,41 @@ public record Finding(Stage stage, Kind kind, String text, boolean leads) {
     }
 
     Finding(Stage stage, Kind kind, String text) {
-        this(stage, kind, text, false);
+        this(stage, kind, text, Weight.NONE, asClause(text));
     }
 
-    /// A copy that is part of the verdict, or is not.
-    public Finding leading(boolean isUnusual) {
-        return new Finding(stage, kind, text, isUnusual);
+    /// A copy with another weight.
+    public Finding weighing(Weight other) {
+        return weighing(other, clause);
+    }
+
+    /// A copy with another weight, and with fewer words for the verdict.
+    public Finding weighing(Weight other, String shortClause) {
+        return new Finding(stage, kind, text, other, shortClause);
+    }
+
+    /// A copy that is a likely cause, or none.
+    public Finding leading(boolean isLikely) {
+        return weighing(isLikely ? Weight.LIKELY : Weight.NONE);
+    }
+
+    /// Whether it is unusual.
+    public boolean leads() {
+        return weight.compareTo(Weight.ORDINARY) < 0;
+    }
+
+    /// Whether it says more than that a stage worked as usual.
+    public boolean isNotable() {
+        return leads()
+                || kind == Kind.NEAR_MISS
+                || kind == Kind.DIFFERENCE
+                || stage == Stage.ON_CALL;
     }
 
     /// The heading that the command and the console show beside the text.
     public String title() {
         return switch (kind) {
-            case DECISION -> Words.sentence(stage.word().replace('-', ' '));
+            case DECISION -> stage.title();
             case NEAR_MISS -> "Near miss";
             case TRIGGER -> stage == Stage.RULE ? "Why firing" : "Why sent";
             case DIFFERENCE -> "Changed";

@@ -4,6 +4,7 @@ import static tocsin.duration.DurationText.format;
 
 import tocsin.labels.Labels;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.Finding.Weight;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
         }
         Labels group = route.possibleGroups(alert.labels()).getLast();
         Instant at = alert.decidedAt();
-        List<String> members =
+        List<Labels> members =
                 others.stream()
                         .filter(each -> each.firesAt(at))
                         .map(Episode::labels)
@@ -30,7 +31,6 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                                 route.possibleGroups(each).getLast().equals(group)
                                         && takes(each, route))
                         .limit(MAX_COMPARED)
-                        .map(Words::alert)
                         .toList();
         var text =
                 new StringBuilder(
@@ -45,7 +45,7 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                 members.isEmpty()
                         ? ""
                         : ", with "
-                                + members.getFirst()
+                                + Words.alert(members.getFirst())
                                 + (members.size() == 1
                                         ? ""
                                         : " and "
@@ -64,17 +64,49 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                                 format(route.groupWait()),
                                 format(route.groupInterval()),
                                 format(route.repeatInterval())));
-        var findings = new ArrayList<>(List.of(Stage.GROUP.decided(text.toString())));
+        var findings =
+                new ArrayList<>(
+                        List.of(
+                                weighed(
+                                        Stage.GROUP.decided(text.toString()),
+                                        route,
+                                        members,
+                                        missing)));
         if (route.repeatInterval().compareTo(route.groupInterval()) < 0) {
             findings.add(
-                    Stage.GROUP.missed(
-                            "The repeat_interval of %s does not apply, because a repeat waits for the group_interval of %s"
-                                    .formatted(
-                                            format(route.repeatInterval()),
-                                            format(route.groupInterval()))));
+                    Stage.GROUP
+                            .missed(
+                                    "The repeat_interval of %s does not apply, because a repeat waits for the group_interval of %s"
+                                            .formatted(
+                                                    format(route.repeatInterval()),
+                                                    format(route.groupInterval())))
+                            .weighing(Weight.POSSIBLE));
         }
         apart(route).ifPresent(findings::add);
         return findings;
+    }
+
+    private Finding weighed(
+            Finding decision, Route route, List<Labels> members, List<String> missing) {
+        if (members.isEmpty()) {
+            return decision;
+        }
+        List<String> differing =
+                members.stream()
+                        .flatMap(each -> Words.differing(alert.labels(), each).stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        boolean lacksAll = missing.size() == route.groupBy().names().size();
+        return decision.weighing(
+                lacksAll ? Weight.POSSIBLE : Weight.ORDINARY,
+                "%s joins alerts that differ in %s%s"
+                        .formatted(
+                                setting(route),
+                                Words.some(differing),
+                                missing.isEmpty()
+                                        ? ""
+                                        : " and have no label " + Words.some(missing)));
     }
 
     private boolean takes(Labels other, Route route) {
@@ -100,14 +132,23 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                 .limit(MAX_COMPARED)
                 .filter(each -> !route.groupBy().of(each).equals(group) && takes(each, route))
                 .min(Comparator.comparingInt(each -> Words.differing(own, each).size()))
-                .map(other ->
-                        Stage.GROUP.missed(
-                                "The alert %s is notified separately, because it differs in %s and the route has %s"
-                                        .formatted(
-                                                Words.alert(other),
-                                                Words.some(
-                                                        Words.differing(
-                                                                group, route.groupBy().of(other))),
-                                                setting(route))));
+                .map(other -> apart(route, other));
+    }
+
+    private Finding apart(Route route, Labels other) {
+        String labels =
+                Words.some(
+                        Words.differing(
+                                route.groupBy().of(alert.labels()), route.groupBy().of(other)));
+        boolean isTwin =
+                route.groupBy().all() || Words.differing(alert.labels(), other).size() == 1;
+        return Stage.GROUP
+                .decided(
+                        "The alert %s is notified separately, because it differs in %s and the route has %s"
+                                .formatted(Words.alert(other), labels, setting(route)))
+                .weighing(
+                        isTwin ? Weight.POSSIBLE : Weight.ORDINARY,
+                        "alerts that differ in %s are notified separately (%s)"
+                                .formatted(labels, setting(route)));
     }
 }

@@ -12,6 +12,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.server.explain.path.Finding.Weight;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,19 +35,23 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                 .flatMap(source ->
                         config.inhibitRules().stream()
                                 .filter(rule -> inhibits(rule, source, target))
-                                .map(rule ->
-                                        Stage.MUTING.decided(
-                                                "%s applies, with the source %s: %s"
-                                                        .formatted(
-                                                                name(rule),
-                                                                Words.alert(source),
-                                                                whatIsEqual(rule, target)))))
+                                .map(rule -> applied(rule, source)))
                 .limit(1);
+    }
+
+    private Finding applied(InhibitRule rule, Labels source) {
+        String equal = whatIsEqual(rule, alert.labels());
+        boolean isWide = rule.equal().stream().noneMatch(alert.labels()::has);
+        return Stage.MUTING
+                .decided(
+                        "%s applies, with the source %s: %s"
+                                .formatted(name(rule), Words.alert(source), equal))
+                .weighing(isWide ? Weight.POSSIBLE : Weight.ORDINARY, equal);
     }
 
     private static String whatIsEqual(InhibitRule rule, Labels target) {
         if (rule.equal().isEmpty()) {
-            return "it has no equal, so any source inhibits every target";
+            return "the inhibition has no equal, so any source inhibits every target";
         }
         return rule.equal().stream()
                 .map(label ->
@@ -73,7 +78,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
     private Optional<NearMiss> nearMiss(InhibitRule rule, Instant at) {
         Labels target = alert.labels();
         if (rule.isSource(target) && !rule.isTarget(target)) {
-            return reversed(rule, at);
+            return Optional.empty();
         }
         List<Unmet> own =
                 Unmet.failing(rule.target(), target).stream()
@@ -102,11 +107,13 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                 .or(() -> own.isEmpty() ? Optional.of(withoutSource(rule)) : Optional.empty());
     }
 
-    private static NearMiss withoutSource(InhibitRule rule) {
+    private NearMiss withoutSource(InhibitRule rule) {
         String same =
                 rule.equal().isEmpty() ? "" : " with the same " + String.join(", ", rule.equal());
         return new NearMiss(
-                name(rule), List.of(new Unmet("no source" + same + " was firing", false)), 0);
+                name(rule),
+                List.of(new Unmet("no source" + same + " was firing", false)),
+                Unmet.singleOut(rule.target(), alert.labels()) ? 1 : 0);
     }
 
     private Stream<Episode> nearestSources(InhibitRule rule) {
@@ -127,7 +134,15 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return byDistance.headMap(NearMiss.MAX_UNMET, true).values().stream().flatMap(List::stream);
     }
 
-    private Optional<NearMiss> reversed(InhibitRule rule, Instant at) {
+    /// An alert that this one inhibits, which surprises whoever has swapped the sides of a rule.
+    Optional<Finding> asSource() {
+        return config.inhibitRules().stream()
+                .filter(rule -> rule.isSource(alert.labels()) && !rule.isTarget(alert.labels()))
+                .flatMap(rule -> asSource(rule, alert.decidedAt()).stream())
+                .findFirst();
+    }
+
+    private Optional<Finding> asSource(InhibitRule rule, Instant at) {
         List<String> common = rule.common(alert.labels());
         return others.stream()
                 .filter(each ->
@@ -137,15 +152,16 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                                 && rule.reaches(alert.labels(), each.labels()))
                 .findFirst()
                 .map(other ->
-                        new NearMiss(
-                                name(rule),
-                                List.of(
-                                        new Unmet(
-                                                "the alert is its source and not its target, so it"
-                                                        + " inhibits "
-                                                        + Words.alert(other.labels()),
-                                                false)),
-                                1));
+                        Stage.MUTING
+                                .decided(
+                                        name(rule)
+                                                + " has the alert as its source and not its target,"
+                                                + " so it inhibits "
+                                                + Words.alert(other.labels()))
+                                .weighing(
+                                        Weight.ORDINARY,
+                                        "as the source of an inhibition, it inhibits "
+                                                + DeliveryStatus.name(other.labels())));
     }
 
     /// Empty if the other alert has nothing to do with the rule.
@@ -193,7 +209,20 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         if (!other.firesAt(at)) {
             unmet.add(new Unmet(name + " " + timing(other, at), true));
         }
-        return Optional.of(new NearMiss(name(rule), unmet, held));
+        boolean isTied =
+                rule.equal().stream()
+                        .anyMatch(label ->
+                                target.has(label) && target.get(label).equals(source.get(label)));
+        boolean isSameHost =
+                target.has("instance") && target.get("instance").equals(source.get("instance"));
+        boolean isNamed = Unmet.singleOut(rule.target(), target);
+        // Any other pair only shows that the rule has a source somewhere.
+        return Optional.of(
+                new NearMiss(
+                        name(rule),
+                        unmet,
+                        isTied || isSameHost || isNamed ? held : 0,
+                        isNamed || isSameHost));
     }
 
     private static String timing(Episode source, Instant at) {

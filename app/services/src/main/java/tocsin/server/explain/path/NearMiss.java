@@ -2,6 +2,8 @@ package tocsin.server.explain.path;
 
 import static java.util.stream.Collectors.joining;
 
+import tocsin.server.explain.path.Finding.Weight;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,8 +14,9 @@ import java.util.stream.Stream;
 /// of them are worth showing.
 ///
 /// @param subject starts the sentence
-/// @param held the number of its conditions that held
-record NearMiss(String subject, List<Unmet> unmet, int held) {
+/// @param held the number of its conditions that held, and that tie it to the alert
+/// @param isAimed whether it seems to be written for this very alert
+record NearMiss(String subject, List<Unmet> unmet, int held, boolean isAimed) {
     /// Nothing with more failed conditions is near.
     static final int MAX_UNMET = 2;
 
@@ -22,28 +25,43 @@ record NearMiss(String subject, List<Unmet> unmet, int held) {
     static final Comparator<NearMiss> ORDER =
             Comparator.comparing((NearMiss each) -> !each.isSlight())
                     .thenComparingInt(each -> each.unmet.size())
+                    .thenComparing(each -> !each.isAimed)
                     .thenComparingInt(each -> -each.held);
+
+    NearMiss(String subject, List<Unmet> unmet, int held) {
+        this(subject, unmet, held, false);
+    }
 
     boolean isSlight() {
         return unmet.stream().allMatch(Unmet::isSlight);
     }
 
-    /// Whether one condition failed, or two slight ones.
+    /// Whether it has something in common with the alert: only slight conditions failed, or one
+    /// failed while others held.
     boolean isNear() {
-        return unmet.size() == 1 || (unmet.size() == MAX_UNMET && isSlight());
+        return !unmet.isEmpty()
+                && (isSlight() ? unmet.size() <= MAX_UNMET : unmet.size() == 1 && held > 0);
     }
 
-    /// The nearest few, where equally near ones keep their order. Those of which nothing held only
-    /// fill a short list.
+    /// The nearest few, where equally near ones keep their order.
     static List<Finding> closest(Stage stage, Stream<NearMiss> candidates) {
-        List<NearMiss> near = candidates.filter(NearMiss::isNear).distinct().sorted(ORDER).toList();
-        long related = near.stream().filter(each -> each.isSlight() || each.held > 0).count();
-        return near.stream()
-                .limit(Math.clamp(related, MAX_SHOWN - 1, MAX_SHOWN))
-                .map(each ->
-                        stage.missed(each.text())
-                                .leading(each.isSlight() && each.unmet.size() == 1))
+        return candidates
+                .filter(NearMiss::isNear)
+                .distinct()
+                .sorted(ORDER)
+                .limit(MAX_SHOWN)
+                .map(each -> stage.missed(each.text()).weighing(each.weight()))
                 .toList();
+    }
+
+    private Weight weight() {
+        if (unmet.size() > 1) {
+            return Weight.NONE;
+        }
+        if (isSlight()) {
+            return Weight.LIKELY;
+        }
+        return isAimed ? Weight.POSSIBLE : Weight.NONE;
     }
 
     String text() {

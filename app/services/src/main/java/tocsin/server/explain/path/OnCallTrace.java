@@ -4,7 +4,6 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import static java.util.stream.Collectors.joining;
 
-import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Rotation;
 import tocsin.oncall.internal.ShiftOverride;
@@ -42,34 +41,6 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
                                                         .flatMap(each ->
                                                                 rotation(roster, each, at))))
                                         .stream()));
-    }
-
-    /// The steps of other receivers, if the alert was sent only to receivers without any.
-    Stream<NearMiss> stepsElsewhere(List<RoutePath> routes) {
-        Reach reach = config.reach();
-        List<String> own = routes.stream().map(path -> path.route().receiver()).distinct().toList();
-        List<String> others =
-                reach.names().stream()
-                        .filter(name ->
-                                !reach.steps(name).isEmpty()
-                                        && config.concerns(name, alert.labels()))
-                        .sorted()
-                        .toList();
-        return own.isEmpty()
-                        || others.isEmpty()
-                        || own.stream().anyMatch(reach::escalates)
-                        || alert.latest().stream().noneMatch(alert::isPage)
-                ? Stream.empty()
-                : Stream.of(
-                        new NearMiss(
-                                "The escalation of " + Words.some(others),
-                                List.of(
-                                        new Unmet(
-                                                "the alert goes to "
-                                                        + Words.some(own)
-                                                        + ", without steps",
-                                                false)),
-                                0));
     }
 
     private static Finding decision(Roster roster, Instant at) {

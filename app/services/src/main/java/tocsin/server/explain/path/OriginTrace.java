@@ -2,9 +2,8 @@ package tocsin.server.explain.path;
 
 import static tocsin.pipeline.DeliveryStatus.time;
 
-import tocsin.history.Event;
-import tocsin.history.EventData;
 import tocsin.labels.Labels;
+import tocsin.server.explain.path.Finding.Weight;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -21,38 +20,45 @@ record OriginTrace(TracedAlert alert, List<Episode> others) {
     private static final Duration REPLACED_WITHIN = Duration.ofMinutes(5);
 
     List<Finding> findings() {
-        return Stream.of(posted(), expired(), replaced())
+        return Stream.of(
+                        posted(),
+                        expired(),
+                        replaced().map(text -> Stage.ALERT.decided(text).weighing(Weight.POSSIBLE)))
                 .flatMap(Optional::stream)
-                .map(Stage.ALERT::decided)
                 .toList();
     }
 
-    private Optional<String> posted() {
-        return TracedAlert.last(
-                        alert.latest(),
-                        each ->
-                                each.kind() == Event.Kind.RECEIVED
-                                        && each.data() instanceof EventData.Lifetime times
-                                        && !times.fromRule())
-                .map(_ ->
-                        "It was posted to the API, and not raised by a rule here"
-                                + alert.current()
-                                        .map(found -> found.alert().alert().endsAt())
-                                        .filter(alert.at().plus(DISTANT_END)::isBefore)
-                                        .map(end ->
-                                                "; it fires until "
-                                                        + time(end)
-                                                        + " unless its sender resolves it")
-                                        .orElse(""));
+    private Optional<Finding> posted() {
+        if (alert.latest().stream().noneMatch(TracedAlert::isPosting)) {
+            return Optional.empty();
+        }
+        String posted =
+                "It was posted to the API, and not raised by a rule here"
+                        + alert.stored()
+                                .flatMap(found -> Words.generator(found.alert().alert()))
+                                .map(host -> "; its rule runs on " + host)
+                                .orElse("");
+        return alert.current()
+                .map(found -> found.alert().alert().endsAt())
+                .filter(alert.at().plus(DISTANT_END)::isBefore)
+                .map(end ->
+                        "it fires until its endsAt, "
+                                + time(end)
+                                + ", unless its sender resolves it")
+                .map(clause ->
+                        Stage.ALERT
+                                .decided(posted + "; " + clause)
+                                .weighing(Weight.ORDINARY, clause))
+                .or(() -> Optional.of(Stage.ALERT.decided(posted)));
     }
 
-    private Optional<String> expired() {
-        return TracedAlert.last(
-                        alert.latest(),
-                        each -> each.kind() == Event.Kind.EXPIRED && alert.current().isEmpty())
-                .map(_ ->
-                        "It counts as resolved, because its sender did not refresh it before its"
-                                + " endsAt or resolve_timeout");
+    private Optional<Finding> expired() {
+        String cause = "its sender did not refresh it before its endsAt or resolve_timeout";
+        return Optional.of(
+                        Stage.ALERT
+                                .decided("It counts as resolved, because " + cause)
+                                .weighing(Weight.DECISIVE, cause))
+                .filter(_ -> alert.hasExpired());
     }
 
     private static boolean endedAround(Episode other, Instant time) {

@@ -10,6 +10,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.server.explain.path.Finding.Weight;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Traces alerts through the stages after their rule, for one request. It reads immutable copies,
@@ -25,7 +27,12 @@ import java.util.stream.Stream;
 /// @param history what the reader may see of it
 /// @param episodes the latest of each recent alert that the reader may see, in an order that all
 ///   members share
-public record PathTracer(RunningConfig config, EventStore history, List<Episode> episodes) {
+/// @param staleness why the routing of an alert is not what the files say, if it is not
+public record PathTracer(
+        RunningConfig config,
+        EventStore history,
+        List<Episode> episodes,
+        Function<Labels, Optional<String>> staleness) {
     private static final int MAX_COMPARED = 1_000;
     private static final int MAX_CHANGES = 2;
 
@@ -45,6 +52,9 @@ public record PathTracer(RunningConfig config, EventStore history, List<Episode>
         List<RoutePath> routes = routing.isOutdated() ? List.of() : routing.taken();
         var findings = new LinkedHashSet<>(new OriginTrace(alert, others).findings());
         findings.addAll(routing.findings());
+        staleness
+                .apply(alert.labels())
+                .ifPresent(text -> findings.add(Stage.ROUTE.differs(text).weighing(Weight.LIKELY)));
         List<Event> changes =
                 RoutingChanges.concerning(alert, routing.taken(), history, config.reach());
         Set<String> seen = new HashSet<>();
@@ -81,12 +91,13 @@ public record PathTracer(RunningConfig config, EventStore history, List<Episode>
                                 .flatMap(each -> each)
                                 .filter(each -> each.isSlight() || !alert.isMuted())));
 
+        inhibitions.asSource().ifPresent(findings::add);
         var onCall = new OnCallTrace(config, alert);
         routes.stream().flatMap(onCall::findings).forEach(findings::add);
-        findings.addAll(NearMiss.closest(Stage.ON_CALL, onCall.stepsElsewhere(routes)));
+        new FollowUpTrace(config, alert, routes).finding().ifPresent(findings::add);
         var sends = new SendTrace(this, alert, routes, changes);
+        sends.acknowledgement().forEach(findings::add);
         findings.addAll(sends.findings());
-        findings.addAll(NearMiss.closest(Stage.NOTIFICATION, sends.acknowledgement()));
         // A near miss in today's configuration may not have been one when the alert was decided.
         boolean isOutdated =
                 changes.stream().anyMatch(each -> each.at().isAfter(alert.decidedAt()));

@@ -4,17 +4,17 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.config.RoutingFragment;
 import tocsin.history.Event;
+import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.Finding.Weight;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 /// Says which routes an alert takes, and which it nearly took. [Route#match] decides; this class
 /// only asks of the other routes what kept the alert from them.
 final class RouteTrace {
+    private static final int MAX_LABELS = 3;
+
     private final RunningConfig config;
     private final TracedAlert alert;
     private final List<Route> matched;
@@ -71,9 +73,14 @@ final class RouteTrace {
                             List.of(
                                     new Unmet(
                                             "its child "
-                                                    + firstMatch.get().name()
-                                                    + " matches, and a route notifies only if no"
-                                                    + " child does"
+                                                    + (config.shows(firstMatch.get())
+                                                            ? Words.matchers(
+                                                                    firstMatch
+                                                                            .get()
+                                                                            .route()
+                                                                            .matchers())
+                                                            : "route")
+                                                    + " matches and takes its place"
                                                     + (stop.isEmpty()
                                                             ? ", even with continue: true"
                                                             : ""),
@@ -140,93 +147,166 @@ final class RouteTrace {
         if (isOutdated()) {
             return findings;
         }
-        taken.forEach(path -> findings.add(Stage.ROUTE.decided(decision(path))));
-        Map<Boolean, List<Candidate>> byRelation =
-                candidates.stream()
-                        .filter(each ->
-                                makesADifference(each)
-                                        && config.shows(each.path())
-                                        && nearMiss(each).isNear())
-                        .filter(each -> otherTeam(each).isEmpty() || nearMiss(each).isSlight())
-                        .collect(
-                                Collectors.partitioningBy(each ->
-                                        nearMiss(each).isSlight()
-                                                || held(each) > 0
-                                                || failing(each).isEmpty()));
+        taken.forEach(path -> findings.add(weighed(Stage.ROUTE.decided(decision(path)), path)));
         Stream<NearMiss> routes =
-                Stream.concat(
-                        byRelation.getOrDefault(true, List.of()).stream().map(this::nearMiss),
-                        byLabel(byRelation.getOrDefault(false, List.of())));
-        List<String> unused = config.unusedReceivers(alert.labels());
-        findings.addAll(
-                NearMiss.closest(
-                        Stage.ROUTE,
-                        Stream.concat(
-                                routes,
-                                unused.stream()
-                                        .limit(1)
-                                        .map(_ ->
-                                                new NearMiss(
-                                                        "The receiver " + Words.some(unused),
-                                                        List.of(
-                                                                new Unmet(
-                                                                        "no route, step or fallback"
-                                                                                + " leads there",
-                                                                        false)),
-                                                        0)))));
+                candidates.stream()
+                        .filter(each -> makesADifference(each) && config.shows(each.path()))
+                        .filter(each ->
+                                nearMiss(each).isSlight()
+                                        || (otherTeam(each).isEmpty() && !isAlternative(each)))
+                        .map(this::nearMiss);
+        Stream<NearMiss> unused =
+                config.unusedReceivers(alert.labels()).stream()
+                        .map(name ->
+                                new NearMiss(
+                                        "The receiver " + name,
+                                        List.of(
+                                                new Unmet(
+                                                        "no route, step or fallback leads there",
+                                                        false)),
+                                        1,
+                                        true));
+        findings.addAll(NearMiss.closest(Stage.ROUTE, Stream.concat(routes, unused)));
         return findings;
     }
 
+    /// Whether a route is for other values of a label by which the alert was routed, or for another
+    /// alert.
+    private boolean isAlternative(Candidate candidate) {
+        return failing(candidate).stream()
+                .anyMatch(failed ->
+                        Unmet.namesOneAlert(failed)
+                                || taken.stream()
+                                        .flatMap(path -> path.matchers().stream())
+                                        .anyMatch(each -> each.name().equals(failed.name())));
+    }
+
     private NearMiss nearMiss(Candidate candidate) {
-        return new NearMiss("The " + candidate.path().name(), candidate.unmet(), held(candidate));
+        List<Route> routes = candidate.path().routes();
+        boolean matches = failing(candidate).isEmpty();
+        // Either `continue` was meant to reach this parent, or the alert fell back to a route
+        // above.
+        boolean isAimed =
+                matches
+                        ? taken.stream()
+                                .allMatch(path ->
+                                        path.route().continues()
+                                                && routes.getLast()
+                                                        .children()
+                                                        .contains(path.route()))
+                        : routes.containsAll(matched)
+                                && held(
+                                                routes.stream()
+                                                        .dropWhile(
+                                                                route -> !matched.contains(route))
+                                                        .skip(1)
+                                                        .flatMap(route -> route.matchers().stream())
+                                                        .toList())
+                                        > 0;
+        return new NearMiss(
+                "The " + candidate.path().name(),
+                candidate.unmet(),
+                held(candidate.path().matchers()) + (matches ? 1 : 0),
+                isAimed);
     }
 
     private List<Matcher> failing(Candidate candidate) {
         return Unmet.failing(candidate.path().matchers(), alert.labels());
     }
 
-    /// Joins the routes that merely want other values of one label. Labels that the alert has come
-    /// first.
-    private Stream<NearMiss> byLabel(List<Candidate> unrelated) {
-        return unrelated.stream()
-                .filter(each -> !Unmet.namesOneAlert(failing(each).getFirst()))
-                .collect(
-                        Collectors.groupingBy(
-                                each -> failing(each).getFirst().name(),
-                                LinkedHashMap::new,
-                                Collectors.toList()))
-                .entrySet()
-                .stream()
-                .sorted(Comparator.comparing(each -> !alert.labels().has(each.getKey())))
-                .map(each ->
-                        each.getValue().size() == 1
-                                ? nearMiss(each.getValue().getFirst())
-                                : new NearMiss(
-                                        "The routes "
-                                                + Words.some(
-                                                        each.getValue().stream()
-                                                                .map(one ->
-                                                                        one.path().levels()
-                                                                                + " to "
-                                                                                + one.path()
-                                                                                        .route()
-                                                                                        .receiver())
-                                                                .toList()),
-                                        List.of(
-                                                new Unmet(
-                                                        "the alert has "
-                                                                + Words.label(
-                                                                        alert.labels(),
-                                                                        each.getKey()),
-                                                        false)),
-                                        0));
+    private int held(List<Matcher> matchers) {
+        return config.distinctive(
+                matchers.stream().filter(each -> each.matches(alert.labels())).toList());
     }
 
-    private int held(Candidate candidate) {
-        return config.distinctive(
-                candidate.path().matchers().stream()
-                        .filter(each -> each.matches(alert.labels()))
-                        .toList());
+    /// Gives the decision for the first route the words that a verdict has for all.
+    private Finding weighed(Finding decision, RoutePath path) {
+        if (!path.equals(taken.getFirst())) {
+            return decision;
+        }
+        List<String> receivers =
+                matched.stream()
+                        .map(Route::receiver)
+                        .filter(name -> !config.reach().discards(name))
+                        .toList();
+        if (receivers.size() > 1) {
+            return receivers.stream()
+                    .filter(name -> receivers.indexOf(name) != receivers.lastIndexOf(name))
+                    .findFirst()
+                    .map(name ->
+                            decision.weighing(
+                                    Weight.LIKELY,
+                                    "with continue: true, several routes lead it to "
+                                            + name
+                                            + ", and each notifies by itself"))
+                    .orElseGet(() ->
+                            decision.weighing(
+                                    Weight.ORDINARY,
+                                    "with continue: true it takes "
+                                            + receivers.size()
+                                            + " routes"));
+        }
+        Optional<String> unmatched = unmatchedBelow(path);
+        if (path.top().isEmpty()) {
+            return unmatched
+                    .map(labels ->
+                            decision.weighing(
+                                    Weight.ORDINARY,
+                                    "only the default route matches, because it has " + labels))
+                    .orElse(decision);
+        }
+        return decision.weighing(
+                Weight.ORDINARY,
+                "it takes the route "
+                        + path.levels()
+                        + unmatched
+                                .map(labels -> " and none below, because it has " + labels)
+                                .orElseGet(() -> aside(path)));
+    }
+
+    /// What is least obvious about a route that the alert takes.
+    private String aside(RoutePath path) {
+        Optional<String> absent =
+                path.matchers().stream()
+                        .map(Matcher::name)
+                        .filter(name -> !alert.labels().has(name))
+                        .findFirst();
+        if (absent.isPresent()) {
+            return ", because it has no label " + absent.get();
+        }
+        if (!config.shows(path)) {
+            return "";
+        }
+        String parent = path.routes().get(path.routes().size() - 2).receiver();
+        if (parent.equals(path.route().receiver())) {
+            return ", which has its parent's receiver";
+        }
+        return path.routes().size() > 2 ? ", so its parent does not notify " + parent : "";
+    }
+
+    /// The alert's values of the labels by which the children of a route choose.
+    private Optional<String> unmatchedBelow(RoutePath path) {
+        List<String> names =
+                path.route().children().stream()
+                        .filter(child ->
+                                config.shows(path.to(child))
+                                        && !child.matchers().contains(AlarmLabels.LAST_RESORT))
+                        .flatMap(child ->
+                                Unmet.failing(child.matchers(), alert.labels()).stream().limit(1))
+                        .map(Matcher::name)
+                        .distinct()
+                        .sorted(Comparator.comparing(Labels.ALERT_NAME::equals))
+                        .limit(MAX_LABELS)
+                        .toList();
+        Labels labels = alert.labels();
+        Optional<String> absent =
+                names.stream()
+                        .filter(name -> !labels.has(name))
+                        .reduce((first, next) -> first + " or " + next);
+        return Stream.concat(
+                        names.stream().filter(labels::has).map(name -> Words.label(labels, name)),
+                        absent.map(text -> "no label " + text).stream())
+                .reduce((first, next) -> first + " and " + next);
     }
 
     private boolean makesADifference(Candidate candidate) {

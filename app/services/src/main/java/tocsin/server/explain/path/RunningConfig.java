@@ -94,18 +94,26 @@ public record RunningConfig(
                 .sorted();
     }
 
-    /// The receivers with integrations that no route, step or fallback leads to.
+    /// The receivers with integrations that no route, step or fallback leads to, and that are named
+    /// like a label value of an alert.
     List<String> unusedReceivers(Labels alert) {
         Set<String> routed = new HashSet<>();
         pipeline.route().walk(route -> routed.add(route.receiver()));
         var unused = new TreeSet<>(reach.working());
         unused.removeAll(routed);
         routed.forEach(each -> unused.removeAll(reach.others(each)));
-        return unused.stream().filter(name -> concerns(name, alert)).toList();
+        return unused.stream()
+                .filter(name -> concerns(name, alert))
+                .filter(name ->
+                        alert.toMap().values().stream()
+                                .anyMatch(value ->
+                                        SimilarNames.areAlike(
+                                                name.substring(name.lastIndexOf('/') + 1), value)))
+                .toList();
     }
 
     /// Whether a receiver is of an alert's team, or is the server's and the reader may see it.
-    boolean concerns(String receiver, Labels alert) {
+    private boolean concerns(String receiver, Labels alert) {
         return reach.scopeOf(receiver).map(team -> team.contains(alert)).orElse(scope.isEmpty());
     }
 

@@ -4,13 +4,15 @@ import static tocsin.duration.DurationText.format;
 import static tocsin.pipeline.DeliveryStatus.asClause;
 import static tocsin.pipeline.DeliveryStatus.time;
 
+import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
+import tocsin.history.internal.detail.Detail.Attempt.Trigger;
 import tocsin.labels.Fingerprint;
-import tocsin.notify.plan.SendReason;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.Finding.Weight;
 import tocsin.silence.Silence;
 
 import java.time.Duration;
@@ -33,6 +35,9 @@ import java.util.stream.Stream;
 record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, List<Event> edits) {
     private static final int MAX_RECEIVERS = 5;
 
+    /// A first notification that waits longer than this is felt to be late.
+    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
     /// An alert that fires within this time of its end has fired "again".
     private static final Duration RECENT = Duration.ofHours(6);
 
@@ -49,16 +54,13 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
             return other.group().equals(event.group()) && other.receiver().equals(event.receiver());
         }
 
-        /// The wording is Alertmanager's, and is fixed because payloads have it.
-        Optional<SendReason> reason() {
+        Trigger reason() {
             return last(each -> isOwn(each) && each.kind() == Event.Kind.CLAIMED)
                                     .map(Event::description)
                                     .orElse(null)
-                            instanceof Detail.Attempt(String why, _)
-                    ? Stream.of(SendReason.values())
-                            .filter(each -> why.startsWith(each.text()))
-                            .findFirst()
-                    : Optional.empty();
+                            instanceof Detail.Attempt attempt
+                    ? attempt.trigger()
+                    : Trigger.UNKNOWN;
         }
 
         String step() {
@@ -111,7 +113,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 .decided(
                                         "A template of %s failed, so the message lacked its text: %s"
                                                 .formatted(each.getKey(), each.getValue()))
-                                .leading(true));
+                                .weighing(Weight.DECISIVE));
     }
 
     private Finding explain(Send send) {
@@ -132,22 +134,61 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                             : firedAgain())
                     .ifPresent(causes::add);
         }
-        boolean isUnusual = !causes.isEmpty();
+        // A repeat must not hide the mistake that made the first notification unwanted too.
+        Weight weight =
+                changes.isEmpty() && send.reason() == Trigger.REPEAT
+                        ? Weight.LIKELY
+                        : Weight.DECISIVE;
+        if (causes.isEmpty()) {
+            weight = isOffSchedule(send) ? Weight.POSSIBLE : Weight.NONE;
+        }
         if (!send.step().isEmpty() && send.previous().isEmpty()) {
             causes.add("a step was due: " + send.step());
         }
         if (causes.isEmpty()) {
             causes.add(first(send));
         }
-        return Stage.NOTIFICATION
-                .triggered(
+        String cause = String.join(", and ", causes);
+        String again = send.previous().isPresent() ? " again" : "";
+        Finding finding =
+                Stage.NOTIFICATION.triggered(
                         "It went to %s%s because %s%s"
                                 .formatted(
                                         send.event().receiverName(),
-                                        send.previous().isPresent() ? " again" : "",
-                                        String.join(", and ", causes),
-                                        retries(send)))
-                .leading(isUnusual);
+                                        again,
+                                        cause,
+                                        retries(send).map(text -> "; " + text).orElse("")));
+        boolean isLatestNews =
+                TracedAlert.last(alert.latest(), alert::isPage).orElseThrow().equals(send.event())
+                        && alert.silencedBy().isEmpty()
+                        && alert.inhibitedBy().isEmpty();
+        if (!isLatestNews) {
+            return finding;
+        }
+        return weight == Weight.NONE
+                ? retries(send).map(text -> finding.weighing(Weight.DECISIVE, text)).orElse(finding)
+                : finding.weighing(weight, again.isEmpty() ? cause : "sent again because " + cause);
+    }
+
+    /// Whether its group's timers made a first notification unusually early or late.
+    private boolean isOffSchedule(Send send) {
+        if (!send.step().isEmpty() || retries(send).isPresent()) {
+            return false;
+        }
+        // A peer's later record can have the flush after this one.
+        return send.reason() == Trigger.NEW_ALERTS
+                || send.between().stream()
+                        .filter(each ->
+                                each.kind() == Event.Kind.GROUPED
+                                        && each.group().equals(send.event().group()))
+                        .limit(1)
+                        .anyMatch(joined -> waitedUnusually(send, joined));
+    }
+
+    private boolean waitedUnusually(Send send, Event joined) {
+        return joined.description() instanceof Detail.Grouped(Instant flush)
+                && !flush.isAfter(send.event().at())
+                && (wasOld(send, joined.at(), flush) || flush.isAfter(joined.at().plus(LONG_WAIT)));
     }
 
     private Stream<Route> routesOf(Send send) {
@@ -176,7 +217,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                         .toList();
         Optional<Event> joined =
                 joins.stream().findFirst().filter(_ -> !wasFlushedBefore(send, joins.getLast()));
-        if (send.reason().equals(Optional.of(SendReason.NEW_ALERTS))) {
+        if (send.reason() == Trigger.NEW_ALERTS) {
             return "the alert was new in a group that had been notified, so it waited for "
                     + setting(send, "group_interval", Route::groupInterval);
         }
@@ -185,51 +226,48 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                 : send.event().receiver() + " had not been notified of the alert yet";
     }
 
-    private String waited(Send send, Instant joined, Instant flush) {
+    private boolean wasOld(Send send, Instant joined, Instant flush) {
         Duration wait = routesOf(send).findFirst().map(Route::groupWait).orElse(Duration.ZERO);
-        boolean wasOld =
-                wait.isPositive()
-                        && !flush.isAfter(joined)
-                        && send.last(each ->
-                                        each.data() instanceof EventData.Lifetime times
-                                                && times.startsAt().plus(wait).isBefore(joined))
-                                .isPresent();
-        if (wasOld) {
-            return ", and its startsAt was older than group_wait (" + format(wait) + ")";
+        return wait.isPositive()
+                && !flush.isAfter(joined)
+                && send.last(each ->
+                                each.data() instanceof EventData.Lifetime times
+                                        && times.startsAt().plus(wait).isBefore(joined))
+                        .isPresent();
+    }
+
+    private String waited(Send send, Instant joined, Instant flush) {
+        String wait = setting(send, "group_wait", Route::groupWait);
+        if (wasOld(send, joined, flush)) {
+            return ", and its startsAt was older than " + wait;
         }
         return flush.isAfter(send.event().at())
                 ? ""
-                : ", and its group's flush was due at " + time(flush);
+                : ", and with " + wait + " its group's flush was due at " + time(flush);
     }
 
     private String again(Send send, Event previous) {
         String since = "the notification at " + time(previous.at());
-        return send.reason()
-                .map(reason ->
-                        switch (reason) {
-                            case REPEAT ->
-                                    "it was a repeat: the alert still fired, and "
-                                            + repeatSetting(send)
-                                            + " had passed since "
-                                            + since;
-                            case NEW_ALERTS ->
-                                    "its group grew by "
-                                            + changed(send, previous, true)
-                                            + ", and a notification lists the whole group";
-                            case SOME_RESOLVED, ALL_RESOLVED ->
-                                    changed(send, previous, false)
-                                            + " of its group resolved, and with send_resolved a"
-                                            + " notification lists the whole group";
-                            case FIRST ->
-                                    "the sending member's log lacked "
-                                            + since
-                                            + ", as after a partition, a crash, or a silence that"
-                                            + " restarted its steps";
-                        })
-                .orElse(
-                        "a member found it due again after "
-                                + since
-                                + ", and that member's reason is not on record");
+        return switch (send.reason()) {
+            case REPEAT -> "the alert still fired, and " + repeatSetting(send) + " had passed";
+            case NEW_ALERTS ->
+                    "its group grew by "
+                            + changed(send, previous, true)
+                            + ", and a notification lists the whole group";
+            case RESOLVED_ALERTS ->
+                    changed(send, previous, false)
+                            + " of its group resolved, and with send_resolved a"
+                            + " notification lists the whole group";
+            case FIRST ->
+                    "the sending member's log lacked "
+                            + since
+                            + ", as after a partition, a crash, or a silence that"
+                            + " restarted its steps";
+            case UNKNOWN ->
+                    "a member found it due again after "
+                            + since
+                            + ", and that member's reason is not on record";
+        };
     }
 
     private String repeatSetting(Send send) {
@@ -282,7 +320,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                                     + muted.detail()
                                                     + ")";
                                 }
-                                + (send.reason().equals(Optional.of(SendReason.REPEAT))
+                                + (send.reason() == Trigger.REPEAT
                                         ? ", and " + repeatSetting(send) + " had passed"
                                         : ""));
     }
@@ -299,15 +337,10 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
 
     /// Whether other alerts of the group would have caused the notification anyway.
     private boolean isOfOthers(Send send) {
-        return send.reason()
-                .filter(reason ->
-                        reason == SendReason.SOME_RESOLVED
-                                || (reason == SendReason.NEW_ALERTS
-                                        && !Set.copyOf(
-                                                        tracer.whole(send.previous().orElseThrow())
-                                                                .firing())
-                                                .containsAll(tracer.whole(send.event()).firing())))
-                .isPresent();
+        return send.reason() == Trigger.RESOLVED_ALERTS
+                || (send.reason() == Trigger.NEW_ALERTS
+                        && !Set.copyOf(tracer.whole(send.previous().orElseThrow()).firing())
+                                .containsAll(tracer.whole(send.event()).firing()));
     }
 
     private static boolean isAcknowledgement(Event event) {
@@ -488,19 +521,19 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                                 : ""));
     }
 
-    private static String retries(Send send) {
-        List<Event> failed =
-                send.between().stream()
-                        .filter(each ->
-                                send.isOwn(each) && each.description() instanceof Detail.Failed)
-                        .toList();
-        return failed.isEmpty()
-                ? ""
-                : "; failed attempts had delayed it since " + time(failed.getFirst().at());
+    private static Optional<String> retries(Send send) {
+        return send.between().stream()
+                .filter(each -> send.isOwn(each) && each.description() instanceof Detail.Failed)
+                .findFirst()
+                .map(first ->
+                        "failed attempts had delayed it since %s (%s)"
+                                .formatted(
+                                        time(first.at()),
+                                        Words.cut(DeliveryStats.Failure.of(first).cause())));
     }
 
     /// An acknowledgement that did not stop the last notification.
-    Stream<NearMiss> acknowledgement() {
+    Stream<Finding> acknowledgement() {
         Optional<Event> page = TracedAlert.last(alert.latest(), alert::isPage);
         return page.stream()
                 .flatMap(sent ->
@@ -514,15 +547,22 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 .stream());
     }
 
-    private NearMiss ineffective(Event ack) {
-        String reason =
-                ack.at().isBefore(alert.start())
-                        ? "it ended when the alert did, and the alert has fired again"
-                        : "it stops only steps, and repeats of a group whose alerts are all"
-                                + " acknowledged";
-        return new NearMiss(
-                "The acknowledgement (" + Words.cut(ack.detail()) + ")",
-                List.of(new Unmet(reason, true)),
-                1);
+    private Finding ineffective(Event ack) {
+        String name = "The acknowledgement (" + Words.cut(ack.detail()) + ") ";
+        boolean isFormer = ack.at().isBefore(alert.start());
+        boolean wasPaged =
+                alert.latest().stream()
+                        .anyMatch(each -> alert.isPage(each) && each.at().isBefore(ack.at()));
+        String limit =
+                isFormer
+                        ? "ended when the alert did"
+                        : wasPaged
+                                ? "stops repeats only once the whole group is acknowledged"
+                                : "does not stop a first notification";
+        return Stage.NOTIFICATION
+                .missed(name + limit)
+                .weighing(
+                        isFormer || wasPaged ? Weight.LIKELY : Weight.ORDINARY,
+                        "the acknowledgement " + limit);
     }
 }

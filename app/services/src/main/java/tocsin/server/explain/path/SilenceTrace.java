@@ -4,6 +4,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.server.explain.path.Finding.Weight;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.Silence;
 
@@ -31,17 +32,26 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
         return config.silences().stream()
                 .filter(each -> ids.contains(each.id()))
                 .limit(MAX_APPLIED)
-                .map(each ->
-                        Stage.MUTING.decided(
-                                "%s matches with %s, from %s%s until %s"
-                                        .formatted(
-                                                name(each),
-                                                Words.matchers(each.matchers()),
-                                                time(each.startsAt()),
-                                                each.startsAt().isAfter(alert.decidedAt())
-                                                        ? " (too late for the last notification)"
-                                                        : "",
-                                                time(each.endsAt()))));
+                .map(this::applied);
+    }
+
+    private Finding applied(Silence silence) {
+        String matchers = Words.matchers(silence.matchers());
+        boolean wasLate = silence.startsAt().isAfter(alert.decidedAt());
+        return Stage.MUTING
+                .decided(
+                        "%s matches with %s, from %s%s until %s"
+                                .formatted(
+                                        name(silence),
+                                        matchers,
+                                        time(silence.startsAt()),
+                                        wasLate ? " (too late for the last notification)" : "",
+                                        time(silence.endsAt())))
+                .weighing(
+                        Weight.ORDINARY,
+                        wasLate
+                                ? "the silence began after that notification"
+                                : "the silence matches " + matchers);
     }
 
     Stream<NearMiss> nearMisses() {
@@ -88,12 +98,16 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
                             false));
         }
         int held = config.distinctive(silence.matchers()) - config.distinctive(failing);
-        return Optional.of(new NearMiss(name(silence), unmet, held))
-                .filter(found ->
-                        held > 0
-                                || found.isSlight()
-                                || failing.stream()
-                                        .noneMatch(each -> alert.labels().has(each.name())));
+        boolean isAimed = Unmet.singleOut(silence.matchers(), alert.labels());
+        // Sharing a wide label, such as the environment, does not make another alert's silence
+        // near.
+        boolean isForOthers = !isAimed && failing.stream().anyMatch(Unmet::namesOneAlert);
+        return Optional.of(
+                new NearMiss(
+                        name(silence),
+                        unmet,
+                        isForOthers ? 0 : held,
+                        isAimed && !failing.isEmpty()));
     }
 
     private boolean isContradicted(Matcher failed, Silence silence) {

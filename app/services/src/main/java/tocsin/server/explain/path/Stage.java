@@ -18,6 +18,11 @@ public enum Stage {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /// The name for people.
+    public String title() {
+        return Words.sentence(word().replace('-', ' '));
+    }
+
     /// What this stage decided.
     public Finding decided(String text) {
         return new Finding(this, Finding.Kind.DECISION, text);

@@ -4,6 +4,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.history.Event;
 import tocsin.routing.Route;
+import tocsin.server.explain.path.Finding.Weight;
 import tocsin.silence.Schedule;
 import tocsin.timeinterval.TimeInterval;
 
@@ -31,11 +32,22 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                 .flatMap(path ->
                         Stream.concat(
                                 path.route().activeTimeIntervals().stream()
-                                        .map(name -> active(path, name, at)),
+                                        .map(name ->
+                                                decided(
+                                                        active(path, name, at),
+                                                        name,
+                                                        !contains(name, at))),
                                 path.route().muteTimeIntervals().stream()
                                         .filter(name -> contains(name, at))
-                                        .map(name -> muted(path, name, at))))
-                .map(Stage.MUTING::decided);
+                                        .map(name -> decided(muted(path, name, at), name, true))));
+    }
+
+    private Finding decided(String text, String name, boolean mutes) {
+        return Stage.MUTING
+                .decided(text)
+                .weighing(
+                        mutes && alert.isMuted() ? Weight.ORDINARY : Weight.NONE,
+                        name + " means " + IntervalText.of(parts(name)));
     }
 
     private String active(RoutePath path, String name, Instant at) {
@@ -69,7 +81,7 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                 });
         Stream<NearMiss> unused =
                 config.intervalNames()
-                        .filter(name -> !used.contains(name))
+                        .filter(name -> !used.contains(name) && contains(name, at))
                         .limit(1)
                         .map(name ->
                                 new NearMiss(
@@ -79,7 +91,7 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                                                         "no route lists it in mute_time_intervals"
                                                                 + " or active_time_intervals",
                                                         false)),
-                                        0));
+                                        1));
         return Stream.concat(
                 routes.stream().flatMap(path -> nearMisses(path, at).stream()), unused);
     }
@@ -94,7 +106,8 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                                 new NearMiss(
                                         "The mute interval " + describe(name),
                                         List.of(new Unmet(whyOutside(name, at), false)),
-                                        1)));
+                                        1,
+                                        true)));
         for (Route parent : path.routes().subList(0, path.routes().size() - 1)) {
             List<Unmet> notInherited =
                     List.of(

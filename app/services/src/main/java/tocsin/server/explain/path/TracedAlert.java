@@ -17,12 +17,37 @@ import java.util.function.Predicate;
 /// The alert whose path is traced.
 ///
 /// @param events its history up to `at`, oldest first
-/// @param current its state in the pipeline; empty unless it fires now
+/// @param stored its state in the pipeline; empty for a past time, and once it is forgotten
 /// @param at the time that is explained
 public record TracedAlert(
-        Labels labels, List<Event> events, Optional<Explanation> current, Instant at) {
+        Labels labels, List<Event> events, Optional<Explanation> stored, Instant at) {
+    /// Its state in the pipeline, if it fires now.
+    Optional<Explanation> current() {
+        return stored.filter(found -> found.state().equals("firing"));
+    }
+
+    /// An expiry gets into the history only at the next flush.
+    boolean hasExpired() {
+        return stored.map(found -> found.state().equals("expired"))
+                .orElseGet(() ->
+                        latest().stream().anyMatch(each -> each.kind() == Event.Kind.EXPIRED));
+    }
+
+    boolean hasEnded() {
+        return stored.isPresent()
+                ? current().isEmpty()
+                : latest().stream().anyMatch(TracedAlert::isEnd);
+    }
+
     Labels annotations() {
-        return current.map(found -> found.alert().alert().annotations()).orElse(Labels.EMPTY);
+        return current().map(found -> found.alert().alert().annotations()).orElse(Labels.EMPTY);
+    }
+
+    /// Whether an event is the arrival of an alert through the API.
+    public static boolean isPosting(Event event) {
+        return event.kind() == Event.Kind.RECEIVED
+                && event.data() instanceof EventData.Lifetime times
+                && !times.fromRule();
     }
 
     static boolean isEnd(Event event) {
@@ -61,7 +86,7 @@ public record TracedAlert(
 
     /// The last moment at which it fired.
     Instant until() {
-        return current.isPresent()
+        return current().isPresent()
                 ? at
                 : latest().stream()
                         .filter(TracedAlert::isEnd)
@@ -95,7 +120,8 @@ public record TracedAlert(
     }
 
     List<String> silencedBy() {
-        return current.map(found -> found.alert().status().silencedBy())
+        return current()
+                .map(found -> found.alert().status().silencedBy())
                 .orElseGet(() ->
                         lastMuting().map(Event::description).orElse(null)
                                         instanceof Detail.Silenced(var ids)
@@ -104,7 +130,8 @@ public record TracedAlert(
     }
 
     List<Fingerprint> inhibitedBy() {
-        return current.map(found -> found.alert().status().inhibitedBy())
+        return current()
+                .map(found -> found.alert().status().inhibitedBy())
                 .orElseGet(() ->
                         lastMuting().map(Event::description).orElse(null)
                                         instanceof Detail.Inhibited(var sources, _)
@@ -113,7 +140,8 @@ public record TracedAlert(
     }
 
     boolean isMuted() {
-        return current.map(found ->
+        return current()
+                .map(found ->
                         found.alert().status().state() == AlertStatus.State.SUPPRESSED
                                 || found.ways().stream()
                                         .anyMatch(route -> !route.mutedBy().isEmpty()))

@@ -31,6 +31,15 @@ record Unmet(String text, boolean isSlight) {
         return matcher.name().equals(Labels.ALERT_NAME) && matcher.type() == MatchType.EQUAL;
     }
 
+    /// Whether some matchers single out an alert, by its name or its instance.
+    static boolean singleOut(List<Matcher> matchers, Labels alert) {
+        return matchers.stream()
+                .filter(each ->
+                        each.name().equals(Labels.ALERT_NAME) || each.name().equals("instance"))
+                .anyMatch(each ->
+                        !isTooCostly(each, alert) && each.matches(alert) && !each.matches(""));
+    }
+
     private static boolean isTooCostly(Matcher matcher, Labels labels) {
         return matcher.mostSteps(labels.get(matcher.name())) > MAX_STEPS;
     }

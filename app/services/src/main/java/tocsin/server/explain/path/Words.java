@@ -2,18 +2,23 @@ package tocsin.server.explain.path;
 
 import static java.util.stream.Collectors.joining;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Short forms of labels, matchers and lists for a sentence.
 public final class Words {
     private static final int MAX_LISTED = 3;
     private static final int MAX_CHARS = 160;
+    private static final Pattern QUERY_LINK =
+            Pattern.compile("https?://(?:[^/?#]*@)?([^/?#@]+)/[^@?]*(?:graph|query|vmalert)");
 
     private Words() {}
 
@@ -61,5 +66,11 @@ public final class Words {
     public static String alert(Labels alert) {
         Labels rest = alert.without(Set.of(Labels.ALERT_NAME));
         return cut(alert.get(Labels.ALERT_NAME) + (rest.isEmpty() ? "" : rest.toString()));
+    }
+
+    /// The host and port of the rule engine that an alert's generator URL names, without any login.
+    public static Optional<String> generator(Alert alert) {
+        var link = QUERY_LINK.matcher(cut(alert.generatorUrl()));
+        return link.lookingAt() ? Optional.of(link.group(1)) : Optional.empty();
     }
 }
