@@ -1,4 +1,4 @@
-// Takes the manual's screenshots from `tocsin demo --cluster` and a member with a schedule, and writes them to docs/images. Needs pngquant.
+// Takes the manual's screenshots from `tocsin demo` and a member with a schedule, and writes them to docs/images. Needs pngquant.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -14,17 +14,17 @@ const get = async (path) => (await fetch(url + path)).json();
 const disk = await eventually(async () => {
   assert.equal((await get("api/tocsin/v1/acks")).length, 2);
   assert.ok((await get("api/tocsin/v1/history?event=delivered")).length >= 25);
-  return (await get("api/v2/alerts?filter=alertname=DiskAlmostFull"))[0].fingerprint;
+  return (await get("api/v2/alerts?filter=alertname=DiskFull&inhibited=false"))[0].fingerprint;
 }, 180_000);
 
-const diskGroup = (await get("api/tocsin/v1/inbox")).find((each) => each.title.startsWith("DiskAlmostFull")).message.groupKey;
+const diskGroup = (await get("api/tocsin/v1/inbox")).find((each) => each.title.startsWith("DiskFull")).message.groupKey;
 
 const browser = await launchBrowser();
 for (const [file, device, path, content] of [
   ["console.png", DESKTOP, "", ".group-row .acknowledged"],
   ["console-phone.png", PHONE, "", ".excerpt"],
-  ["console-alert.png", DESKTOP, `alerts/${disk}`, "main:has(canvas):has(.timeline)"],
-  ["console-explain.png", { viewport: { width: 1280, height: 560 } }, "explain?filter=BackupTooOld", ".timeline"],
+  ["console-alert.png", DESKTOP, `alerts/${disk}`, "main:has(canvas):has(.stages)"],
+  ["console-explain.png", { viewport: { width: 1280, height: 560 } }, "explain?filter=BackupTooOld", ".stages"],
   ["console-messages.png", { viewport: { width: 1100, height: 680 } }, `receiver?name=slack-and-mail&alerts=${encodeURIComponent(diskGroup)}#preview`, "iframe"],
   ["console-on-call.png", DESKTOP, await startRota(), ".period.override"],
 ]) {

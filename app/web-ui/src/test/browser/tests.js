@@ -426,6 +426,14 @@ scenario("a viewer can filter, query and investigate, even without the editor, b
   await page.close();
 });
 
+scenario("an alert's page marks the deciding stage, and folds the details", async () => {
+  await open(`alerts/${wave}`);
+  await see(".stages [aria-current]", "Notification");
+  assert.equal(await page.locator(".why :is(.facts, .timeline):visible").count(), 0);
+  await page.getByText("What each stage decided").click();
+  await see(".why .facts", "It takes the route");
+});
+
 scenario("axe-core finds no serious violation, and no page is wider than the screen", async () => {
   await open("status");
   const sections = await page.$$eval(".bar nav a", (links) => links.slice(1).map((link) => link.href));

@@ -9,10 +9,12 @@ import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.RuleReport;
+import tocsin.server.explain.path.Words;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.RouteText;
 import tocsin.server.ui.page.TypedMatchers;
 
@@ -23,14 +25,15 @@ record ReportView(
         String verdict,
         List<Cause> notes,
         List<String> warnings,
-        List<Suggestion> suggestions,
+        List<NamedLink> suggestions,
         List<RuleReport> rules,
         List<AlertSection> alerts,
         boolean more) {
-    record Suggestion(String name, String href) {}
+    record NamedLink(String name, String href) {}
 
     /// @param ownVerdict empty if it equals the page's
     /// @param inhibitor the fingerprint of the inhibiting alert, or empty
+    /// @param sameFor counts the `others`, which have the same answer; empty if there are none
     record AlertSection(
             AlertReport report,
             String state,
@@ -39,7 +42,10 @@ record ReportView(
             boolean isStored,
             String inhibitor,
             List<RouteRow> routes,
-            List<Timeline.Step> steps) {}
+            List<Timeline.Step> steps,
+            List<StageBox> stages,
+            String sameFor,
+            List<NamedLink> others) {}
 
     record RouteRow(
             String receiver,
@@ -51,21 +57,24 @@ record ReportView(
     record IntegrationRow(String integration, String reason, String lastNotified) {}
 
     static ReportView of(ExplainReport report, String verdict, ExplainSource source) {
+        List<List<AlertReport>> stories = report.stories();
         return new ReportView(
                 verdict,
                 report.notes(),
                 report.warnings(),
                 report.suggestions().stream()
-                        .map(name -> new Suggestion(name, explainLink(name)))
+                        .map(name -> new NamedLink(name, explainLink(name)))
                         .toList(),
                 report.rules(),
-                report.alerts().stream()
-                        .map(alert ->
+                stories.stream()
+                        .map(story ->
                                 section(
-                                        alert,
-                                        report.verdictOf(alert).equals(verdict)
+                                        story,
+                                        stories.size() == 1
+                                                        && verdict.contains(
+                                                                story.getFirst().outcome())
                                                 ? ""
-                                                : alert.verdict(),
+                                                : story.getFirst().headline(),
                                         source))
                         .toList(),
                 report.more());
@@ -78,10 +87,12 @@ record ReportView(
     }
 
     private static AlertSection section(
-            AlertReport alert, String ownVerdict, ExplainSource source) {
+            List<AlertReport> story, String ownVerdict, ExplainSource source) {
+        AlertReport alert = story.getFirst();
+        String state = alert.state().equals("forgotten") ? "ended" : alert.state();
         return new AlertSection(
                 alert,
-                alert.state().equals("forgotten") ? "ended" : alert.state(),
+                state,
                 ownVerdict,
                 AlertRow.chips(alert.labels(), AlertQuery.ALL),
                 alert.current().isPresent(),
@@ -94,7 +105,16 @@ record ReportView(
                         .flatMap(current -> current.ways().stream())
                         .map(route -> route(route, source))
                         .toList(),
-                Timeline.of(alert.timeline().reversed(), false, source.now()));
+                Timeline.of(alert.timeline().reversed(), false, source.now()),
+                StageBox.row(alert, state),
+                story.size() > 1 ? Phrases.count(story.size() - 1, "other alert") : "",
+                story.stream()
+                        .skip(1)
+                        .map(each ->
+                                new NamedLink(
+                                        Words.alert(each.labels()),
+                                        "alerts/" + each.fingerprint() + "/why"))
+                        .toList());
     }
 
     private static RouteRow route(Explanation.Way route, ExplainSource source) {

@@ -49,7 +49,7 @@ final class Timeline {
                             day.equals(previousDay) ? "" : day,
                             CLOCK.format(event.at()),
                             Ago.of(event.at(), now),
-                            event.kind().type(),
+                            line.title(),
                             style(event.kind()),
                             line.alert()
                                     .filter(_ -> namesAlerts)

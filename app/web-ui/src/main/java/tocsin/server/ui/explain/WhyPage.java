@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Fingerprint;
+import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.http.Scoped;
@@ -47,8 +48,7 @@ public final class WhyPage {
                     uri);
         }
         ExplainReport report = service.explain(Fingerprint.parse(text), Optional.empty());
-        String verdict =
-                report.isEmpty() ? report.verdict() : report.verdictOf(report.alerts().getFirst());
+        String verdict = report.isEmpty() ? report.verdict() : headline(report);
         var page =
                 new Page(
                         "why",
@@ -59,5 +59,12 @@ public final class WhyPage {
         return report.isEmpty()
                 ? render.answer(404, page, uri, headers)
                 : render.answer(page, uri, headers);
+    }
+
+    /// Keeps what the alert's rule adds to its verdict.
+    private static String headline(ExplainReport report) {
+        AlertReport alert = report.alerts().getFirst();
+        String verdict = report.verdictOf(alert);
+        return verdict.equals(alert.verdict()) ? alert.headline() : verdict;
     }
 }

@@ -68,6 +68,13 @@ function markTimestamps(parent) {
   }
 }
 
+/** Within data-clock, today's times have no date. */
+function shownAs(time, date) {
+  if ("short" in time.dataset) return formatShort(date);
+  const today = `${wallClock(new Date()).slice(0, 10)} `;
+  return time.closest("[data-clock]") ? formatTime(date).replace(today, "") : formatTime(date);
+}
+
 /** Converts absolute times. Relative ones, such as "3m ago", get the converted time as a tooltip. */
 export function localize(parent) {
   markTimestamps(parent);
@@ -76,7 +83,7 @@ export function localize(parent) {
     const date = new Date(time.dateTime);
     if (isNaN(date)) continue;
     time.title = formatTime(date);
-    if (/\d\d:\d\d/.test(time.textContent)) time.textContent = "short" in time.dataset ? formatShort(date) : time.title;
+    if (/\d\d:\d\d/.test(time.textContent)) time.textContent = shownAs(time, date);
   }
 }
 
