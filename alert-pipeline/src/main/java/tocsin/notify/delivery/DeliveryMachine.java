@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// All transitions of the delivery of one group to one integration. The normal path is Idle,
-/// WaitingForPeers, Queued, AcquiringLease, Sending, Recording, Idle; `docs/internals/delivery.md`
+/// WaitingForPeers, Queued, AcquiringLease, Sending, Recording, Idle; this package's documentation
 /// has the table. [#step] has no side effects: an instance only collects the result of one step.
 public final class DeliveryMachine {
     private final DeliveryContext context;

@@ -9,6 +9,14 @@
 /// 12:01:30  12:01:30    0 s  the series is current: all since 12:00:15 is due
 /// 12:01:45  12:01:45    0 s  samples arrive in real time: the run ends
 /// ```
+///
+/// A sender may fall behind and catch up slowly; only while its samples are current does their age
+/// have to change by a tenth of their interval to count. From a minute before a member joins or
+/// leaves until 30 s after, and for 30 s after a backlog, every late sample counts.
+///
+/// A member that starts while a sender is behind learns since when from a replicated sample of the
+/// late series, as soon as one of them catches up. It cannot tell which series ended meanwhile, so
+/// that backlog rewinds all its rules. Tocsin follows the metrics that rules read, and `up`.
 @NullMarked
 package tocsin.rules.internal.backlog;
 

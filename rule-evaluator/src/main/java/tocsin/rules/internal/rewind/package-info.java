@@ -6,6 +6,11 @@
 /// 12:10:01  no mark has come for a second. A round evaluates 12:00:00, 12:00:30 and so on
 /// 12:10:02  it reaches the last evaluation, and replaces the rules' state and results
 /// ```
+///
+/// An incident that overlaps a notified one is not sent again, except to the routes that did not
+/// get that one. A rule with `keep_firing_for` is evaluated again from that much earlier. If a
+/// group is reloaded or moves meanwhile, its rewind starts over, with those of the groups that read
+/// its results.
 @NullMarked
 package tocsin.rules.internal.rewind;
 

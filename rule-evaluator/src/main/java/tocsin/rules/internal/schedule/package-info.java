@@ -30,6 +30,9 @@
 ///   outage. The wait follows it too.
 /// - A group that reads its own recorded series pauses up to 3 s between missed evaluations, and
 ///   about 30 s in all. VictoriaMetrics shows a result only after that.
+///
+/// The probe is a query for `tocsin:storage_probe`. Without it, an error in a rule would be
+/// repeated as a missed evaluation.
 @NullMarked
 package tocsin.rules.internal.schedule;
 
