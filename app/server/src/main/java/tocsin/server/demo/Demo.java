@@ -144,6 +144,7 @@ public final class Demo {
                     .subList(0, member)
                     .forEach(port -> line.add("--cluster.peer=" + LOOPBACK + port));
         }
+        line.add("--web.cors.origin=");
         line.addAll(flags);
         return line.toArray(String[]::new);
     }

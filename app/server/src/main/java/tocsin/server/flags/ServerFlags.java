@@ -87,13 +87,13 @@ public class ServerFlags {
                 "Features, separated by commas. May be repeated.",
                 "Alerts: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics,"
                         + " classic-mode, utf8-strict-mode, event-recorder.",
-                "PromQL: promql-experimental-functions, promql-extended-range-selectors,"
+                "PromQL: promql-experimental-functions,"
                         + " promql-binop-fill-modifiers, promql-delayed-name-removal,"
                         + " use-start-timestamps, type-and-unit-labels.",
                 "Ingestion: created-timestamp-zero-ingestion, otlp-deltatocumulative.",
                 "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits),"
-                    + " promql-duration-expr (always on), and Prometheus's features for its storage"
-                    + " engine, scraping and UI."
+                    + " promql-duration-expr and promql-extended-range-selectors (always on), and"
+                    + " Prometheus's features for its storage engine, scraping and UI."
             })
     List<String> features = new ArrayList<>();
 

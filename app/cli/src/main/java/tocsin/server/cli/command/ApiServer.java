@@ -93,9 +93,14 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
+    /// Reads `host:9093` as Prometheus reads a target.
+    static String withScheme(String url) {
+        return url.matches("([\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d+(/[^@]*)?") ? "http://" + url : url;
+    }
+
     private static URI parse(String url) {
         try {
-            return WebUrl.http(url);
+            return WebUrl.http(withScheme(url));
         } catch (IllegalArgumentException e) {
             throw new CommandException("invalid server URL: " + e.getMessage());
         }

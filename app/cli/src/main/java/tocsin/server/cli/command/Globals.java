@@ -18,10 +18,12 @@ import tocsin.version.Version;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The flags common to all subcommands, accepted before or after them.
 @Command(
@@ -33,6 +35,7 @@ public final class Globals implements AutoCloseable {
     public static final String LOCAL_URL = "http://127.0.0.1:9093";
 
     private final Map<String, ApiServer> servers = new HashMap<>();
+    private final Set<String> features = new LinkedHashSet<>();
     private final Streams streams;
     private final Optional<String> localUrl;
 
@@ -91,8 +94,11 @@ public final class Globals implements AutoCloseable {
             names = "--enable-feature",
             scope = ScopeType.INHERIT,
             defaultValue = "",
-            description = "classic-mode, utf8-strict-mode, or PromQL features.")
-    public String features = "";
+            description = "classic-mode, utf8-strict-mode, or PromQL features; repeatable.")
+    void enable(List<String> lists) {
+        // A field would lose the values before the subcommand to those after it.
+        features.addAll(lists);
+    }
 
     @Option(
             names = "--experimental",
@@ -107,6 +113,11 @@ public final class Globals implements AutoCloseable {
         this.streams = streams;
     }
 
+    /// All values of `--enable-feature`, separated by commas.
+    public String features() {
+        return String.join(",", features);
+    }
+
     public Streams streams() {
         return streams;
     }
@@ -114,7 +125,10 @@ public final class Globals implements AutoCloseable {
     /// The URL for a command that cannot work without a server. An empty flag, as from an unset
     /// variable, does not mean the local one.
     public Optional<String> address() {
-        return Optional.ofNullable(url).or(() -> localUrl).filter(each -> !each.isEmpty());
+        return Optional.ofNullable(url)
+                .or(() -> localUrl)
+                .filter(each -> !each.isEmpty())
+                .map(ApiServer::withScheme);
     }
 
     /// The server at [#address].
@@ -199,7 +213,7 @@ public final class Globals implements AutoCloseable {
     }
 
     MatcherParser matchers() {
-        return new MatcherParser(matcherMode(features), "cli");
+        return new MatcherParser(matcherMode(features()), "cli");
     }
 
     static MatcherParser.Mode matcherMode(String features) {
@@ -222,7 +236,7 @@ public final class Globals implements AutoCloseable {
                         .formatted(
                                 Quoting.quote(text),
                                 MatcherText.of(matcher),
-                                matcherMode(features).name().toLowerCase(Locale.ROOT)));
+                                matcherMode(features()).name().toLowerCase(Locale.ROOT)));
         return matcher;
     }
 

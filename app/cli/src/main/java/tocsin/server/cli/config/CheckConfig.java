@@ -133,12 +133,12 @@ public final class CheckConfig implements Callable<Integer> {
         try {
             all =
                     ConfigFiles.readAll(
-                            ConfigFiles.reader(tocsin.isPresent() ? globals.features : ""),
+                            ConfigFiles.reader(tocsin.isPresent() ? globals.features() : ""),
                             file,
                             text,
                             tocsin,
                             rules,
-                            Features.parser(globals.features),
+                            Features.parser(globals.features()),
                             problems);
         } catch (CommandException e) {
             return failed(
@@ -208,10 +208,10 @@ public final class CheckConfig implements Callable<Integer> {
 
     private List<String> warnings(Path file, String text, JoinedFiles all) {
         var warnings = new ArrayList<>(all.warnings());
-        if (tocsin.isEmpty() && !globals.features.isEmpty()) {
+        if (tocsin.isEmpty() && !globals.features().isEmpty()) {
             // Releases have passed such a file, so this is no error.
             var problems = new Problems();
-            var _ = ConfigFiles.reader(globals.features).read(file, text, problems);
+            var _ = ConfigFiles.reader(globals.features()).read(file, text, problems);
             problems.all()
                     .forEach(error ->
                             warnings.add("a start with this --enable-feature will fail: " + error));

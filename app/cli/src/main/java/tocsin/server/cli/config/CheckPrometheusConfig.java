@@ -73,7 +73,7 @@ public final class CheckPrometheusConfig implements Callable<Integer> {
         var rules =
                 new RuleCheck(
                         globals.streams(),
-                        globals.features,
+                        globals.features(),
                         ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                         lints.contains(Lint.DUPLICATE_RULES));
         boolean intervals = lints.contains(Lint.TOO_LONG_SCRAPE_INTERVAL) && !syntaxOnly;

@@ -45,7 +45,7 @@ record SyncPlan(List<Step> steps, int unchanged, SortedSet<String> otherNamespac
                     RuleFolder.read(
                             folder,
                             RuleSyntax.forAnyStorage(
-                                    Features.parser(globals.features), QueryLanguage.PROMQL),
+                                    Features.parser(globals.features()), QueryLanguage.PROMQL),
                             text -> err.print("Warning: " + TerminalStream.oneLine(text) + "\n"));
             return of(client.groups(), wanted, prune);
         }

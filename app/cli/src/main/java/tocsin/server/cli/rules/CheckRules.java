@@ -67,7 +67,7 @@ public final class CheckRules implements Callable<Integer> {
         var check =
                 new RuleCheck(
                         streams,
-                        globals.features,
+                        globals.features(),
                         ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                         lints.contains(Lint.DUPLICATE_RULES),
                         QueryLanguage.named(language)

@@ -98,7 +98,10 @@ public final class TestRules implements Callable<Integer> {
             tests = read.tests();
             config =
                     new TestedConfig(
-                            read, globals.features, Features.parser(globals.features), problems);
+                            read,
+                            globals.features(),
+                            Features.parser(globals.features()),
+                            problems);
             groups = config.groups(groups(tests, problems));
         } catch (CommandException e) {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
@@ -158,10 +161,10 @@ public final class TestRules implements Callable<Integer> {
             TestedConfig config, int index, Duration subqueryStep) {
         var options =
                 new EngineOptions(
-                        Features.parser(globals.features),
+                        Features.parser(globals.features()),
                         EngineOptions.SERVER.lookback(),
                         () -> subqueryStep,
-                        Features.delayedNameRemoval(globals.features),
+                        Features.delayedNameRemoval(globals.features()),
                         false,
                         false);
         return new RuleTestRun.Surroundings(
@@ -185,7 +188,7 @@ public final class TestRules implements Callable<Integer> {
                         RuleVariables.readRules(
                                 file.toString(),
                                 ConfigFiles.text(file),
-                                RuleSyntax.of(Features.parser(globals.features)),
+                                RuleSyntax.of(Features.parser(globals.features())),
                                 ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                                 problems));
             }

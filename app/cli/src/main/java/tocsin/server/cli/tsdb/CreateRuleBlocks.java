@@ -128,7 +128,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         var rules = new ArrayList<BackfillRule>();
         for (Path file : files) {
             String text = ConfigFiles.text(file);
-            var syntax = RuleSyntax.of(Features.parser(globals.features));
+            var syntax = RuleSyntax.of(Features.parser(globals.features()));
             for (var group :
                     RuleVariables.readRules(
                             file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems)) {
@@ -171,7 +171,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
     private void ask(
             ApiServer http, BackfillRule asked, Instant begin, Instant last, Backfill blocks)
             throws IOException {
-        ParserOptions syntax = Features.parser(globals.features);
+        ParserOptions syntax = Features.parser(globals.features());
         String query = Printer.print(Parser.parse(asked.rule().expression(), syntax));
         Instant at = asked.group().slotAtOrAfter(begin, asked.every());
         while (!at.isAfter(last)) {

@@ -361,4 +361,10 @@ class ApiServerTest {
         assertThat(run.err()).doesNotContain("hunter");
         assertThat(query(secret, "a=b")).isEqualTo(new CliRun(0, run.out(), ""));
     }
+
+    @Test
+    void aHostAndPortNeedNoScheme() {
+        assertThat(query(url.replace("http://", ""), "--output=json").status()).isZero();
+        assertThat(requests).hasSize(1);
+    }
 }

@@ -2,10 +2,10 @@ package tocsin.server.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.server.cli.CliRun;
 
@@ -116,15 +116,25 @@ web.yml | http_server_config: {http2: false}
         assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
     }
 
-    @Test
-    void theSyntaxOfMatchersIsCheckedWithoutATocsinYml() throws IOException {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "check-config FILE STRICT OTHER",
+                "amtool STRICT check-config FILE",
+                "amtool STRICT check-config FILE OTHER"
+            })
+    void theSyntaxOfMatchersIsCheckedWithoutATocsinYml(String line) throws IOException {
         Path file =
                 Files.writeString(
                         folder.resolve("a.yml"),
                         "{route: {receiver: a, routes: [{matchers: [a=b c]}]}, receivers: [{name:"
                                 + " a}]}");
         CliRun ran =
-                CliRun.of("check-config", file.toString(), "--enable-feature=utf8-strict-mode");
+                CliRun.of(
+                        line.replace("STRICT", "--enable-feature=utf8-strict-mode")
+                                .replace("OTHER", "--enable-feature=promql-experimental-functions")
+                                .replace("FILE", file.toString())
+                                .split(" "));
         assertThat(ran.status()).isZero();
         assertThat(ran.err()).contains("a start with this --enable-feature will fail");
     }

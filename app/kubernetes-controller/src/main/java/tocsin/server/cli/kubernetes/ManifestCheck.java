@@ -76,7 +76,7 @@ final class ManifestCheck {
         var teams =
                 new TeamConfigs(
                         new TeamConfigs.Server(routing(), List.of(), scopes()),
-                        RuleSyntax.of(Features.parser(globals.features)),
+                        RuleSyntax.of(Features.parser(globals.features())),
                         InstantSource.system());
         var accepted = new Accepted(new ArrayList<>());
         teams.add(accepted);

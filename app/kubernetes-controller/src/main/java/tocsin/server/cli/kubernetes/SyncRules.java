@@ -55,7 +55,7 @@ final class SyncRules implements Callable<Integer> {
         var files =
                 new RuleDirectory(
                         directory,
-                        RuleSyntax.of(Features.parser(globals.features)),
+                        RuleSyntax.of(Features.parser(globals.features())),
                         globals.streams().err());
         while (true) {
             boolean succeeded = sync(objects, files);
