@@ -303,6 +303,24 @@ class LateDataTest {
                 .isEqualTo(Duration.ofSeconds(870));
     }
 
+    /// The sender stalls just after one healthy sample. Without `up`, it looks like a finished job.
+    @ParameterizedTest
+    @CsvSource({"a, 1", "other, 2"})
+    void aStallAfterAHealthySampleSplitsTheIncidentUnlessTheSeriesIsScraped(
+            String target, int pages) {
+        cluster.scrape(Labels.of("__name__", "up", "host", target), _ -> 1, PUNCTUAL);
+        for (long second = 0; second < 400; second++) {
+            push(
+                    LOAD,
+                    1_000 * second,
+                    second == 121 ? 0 : 50,
+                    1_000 * stall(122, 200).applyAsLong(second));
+        }
+        load("{alert: High, expr: load > 10}");
+        passUntil(390);
+        assertThat(pages()).hasSize(pages);
+    }
+
     @Test
     void aNewPodHoldsNoAlert() {
         cluster.scrape(LOAD, high(0, 300), PUNCTUAL);

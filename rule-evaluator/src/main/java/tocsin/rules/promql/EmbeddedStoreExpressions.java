@@ -179,6 +179,7 @@ public final class EmbeddedStoreExpressions implements Expressions {
             long freshAfter = Math.max(end - freshFor, at - read.reach());
             var found = new ArrayList<InputSeries>();
             var samples = new SampleBuffer();
+            ScrapedTargets targets = null;
             try (SeriesSource.Selector selector = engine.source().prepare(read.matchers())) {
                 for (Series series : selector.select(from, end).series()) {
                     samples.clear();
@@ -187,14 +188,21 @@ public final class EmbeddedStoreExpressions implements Expressions {
                     long newest =
                             samples.size() == 0 ? from : samples.timestamp(samples.size() - 1);
                     if (newest > from) {
+                        var lag = new SeriesLag(samples);
+                        long until = end;
+                        if (newest > freshAfter && lag.isDue(end)) {
+                            if (targets == null) {
+                                targets = new ScrapedTargets(lastOf(ScrapedTargets.UP, from, end));
+                            }
+                            until = targets.include(series.labels()) ? end : newest;
+                        }
                         found.add(
-                                new SeriesLag(samples)
-                                        .describe(
-                                                series.labels(),
-                                                lateness.apply(series.storedLabels()),
-                                                newest > freshAfter ? newest : end,
-                                                read.offset(),
-                                                Math.min(read.range(), horizon)));
+                                lag.describe(
+                                        series.labels(),
+                                        lateness.apply(series.storedLabels()),
+                                        until,
+                                        read.offset(),
+                                        Math.min(read.range(), horizon)));
                     }
                 }
             } catch (SourceException e) {

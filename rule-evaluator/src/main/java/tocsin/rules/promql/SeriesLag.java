@@ -53,13 +53,17 @@ final class SeriesLag {
         Gap gap = lastGap(end);
         long newest = samples.timestamp(samples.size() - 1);
         boolean arriving = lateness == Lateness.BEHIND || (lateness == Lateness.JITTER && regular);
-        boolean awaited =
-                !hasEnded() && !regular && (lateness == Lateness.JITTER || end - newest > interval);
+        boolean awaited = !hasEnded() && !regular && (lateness == Lateness.JITTER || isDue(end));
         return new InputSeries(
                 labels,
                 Math.max(gap.length(), awaited ? end - newest : 0),
                 arriving ? Long.MAX_VALUE : gap.end() + offset + range,
                 awaited ? newest + offset : Long.MAX_VALUE);
+    }
+
+    /// Whether the interval has passed since the newest sample.
+    boolean isDue(long at) {
+        return at - samples.timestamp(samples.size() - 1) > interval;
     }
 
     private boolean hasEnded() {

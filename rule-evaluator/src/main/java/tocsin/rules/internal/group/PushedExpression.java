@@ -45,7 +45,8 @@ public interface PushedExpression extends Expression {
 
     /// The series of one selector that were read around `since`, and their gaps up to `at`. Blocks.
     ///
-    /// @param freshFor a series is not overdue while the selector reads a sample younger than this
+    /// @param freshFor a series without `up` is not overdue while the selector reads a sample
+    ///   younger than this
     /// @param lateness of a series, by its stored labels
     /// @throws EvaluationException if the storage fails
     List<InputSeries> inputs(

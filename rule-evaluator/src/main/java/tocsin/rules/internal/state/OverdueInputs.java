@@ -26,7 +26,8 @@ import java.util.function.Function;
 ///
 /// A job that pushes 0 at 12:00:03 and exits has ended `backlog > 10` itself, although its next
 /// sample is overdue at 12:00:10. So where only the newest sample counts, and the rule remembers
-/// nothing, a series lacks none if that sample is new since the previous evaluation.
+/// nothing, a series lacks none if that sample is new since the previous evaluation, unless it is
+/// scraped.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
