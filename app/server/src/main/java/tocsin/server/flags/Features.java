@@ -47,6 +47,7 @@ final class Features {
                     "native-histograms",
                     "old-ui",
                     "ooo-native-histograms",
+                    "promql-unquoted-utf8-names",
                     "st-synthesis",
                     "use-uncached-io",
                     "xor2-encoding");

@@ -98,6 +98,12 @@ public class ServerFlags {
     List<String> features = new ArrayList<>();
 
     @Option(
+            names = "--auto-gomemlimit",
+            negatable = true,
+            description = "No effect: the JVM follows container limits.")
+    boolean followsMemoryLimit;
+
+    @Option(
             names = "--auto-gomemlimit.ratio",
             description = "No effect: set -XX:MaxRAMPercentage in TOCSIN_JAVA_OPTS.")
     double memoryRatio = 0.9;

@@ -247,6 +247,7 @@ class CommandLineReaderTest {
                                 "--enable-feature=classic-mode",
                                 "--enable-feature=",
                                 "--enable-feature=event-recorder",
+                                "--auto-gomemlimit",
                                 "--data.retention=5d",
                                 "--data.retention=120h");
         assertThat(request.options().query().features())
