@@ -89,7 +89,10 @@ public final class RestoreCommand implements Callable<Integer> {
         try {
             PrivateFiles.restrict(staging);
             Manifest manifest = ArchiveReader.extract(file, staging);
-            PrivateFiles.restrict(staging.resolve("state").resolve(HistorySchema.NAME));
+            Path secrets = staging.resolve("state").resolve(HistorySchema.NAME);
+            if (Files.exists(secrets)) {
+                PrivateFiles.restrict(secrets);
+            }
             RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
             install(staging);
             return manifest;
