@@ -11,7 +11,7 @@
 
 {{- define "tocsin.isRepeatable" -}}
 {{- if has . (list "rules" "kubernetes.directory" "enable-feature" "cluster.peer" "cluster.additional-secret-file"
-  "web.listen-address" "ha-tracker.cluster-label" "shadow.alertmanager-url") }}true{{ end }}
+  "web.listen-address" "web.cors.origin" "ha-tracker.cluster-label" "shadow.alertmanager-url") }}true{{ end }}
 {{- end }}
 
 {{/* extraArgs as JSON, with a list of values for each flag. It reads --a=b, --a b, --a and --no-a. */}}

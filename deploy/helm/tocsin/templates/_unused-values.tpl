@@ -45,8 +45,7 @@
   "cluster.tls-config" (list "cluster.generateSecret")
   "web.enable-otlp-receiver" (list "otlp.enabled")
   "web.external-url" (list "externalUrl")
-  "web.route-prefix" (list "routePrefix")
-  "web.cors.origin" (list "corsOrigin") }}
+  "web.route-prefix" (list "routePrefix") }}
   {{- $rows = append $rows (concat (list (hasKey $flags $flag) (printf "--%s in extraArgs replaces it" $flag)) $paths) }}
 {{- end }}
 
@@ -75,7 +74,6 @@ existingSecrets.web.key: [web.yml]
 keepLastValidConfig: [true]
 otlp.enabled: [true]
 reloadInterval: [15s]
-corsOrigin: []
 cluster.generateSecret: [auto, false]
 storage.size: [10Gi]
 storage.samplesRetentionSize: [""]

@@ -64,7 +64,6 @@ class ChartCombinationsTest {
                     reloadInterval: 1s, extraArgs: [--config.auto-reload-interval=2s] | "reloadInterval"
                     otlp: {enabled: false}, extraArgs: [--web.enable-otlp-receiver] | "otlp.enabled"
                     otlp: {enabled: false}, tocsin: {otlp: {a: b}} | "tocsin.otlp"
-                    corsOrigin: '', extraArgs: [--web.cors.origin=.*] | "corsOrigin" has no effect
                     corsOrigin: [a] | regular expression
                     corsOrigin: '', image: {tag: 0.5.0} | needs an image of 0.6.0
                     extraArgs: [--ha-tracker.replica-label=a, --ha-tracker.replica-label=b] | only one value
