@@ -93,12 +93,12 @@ groups:
       - record: instance:uptime:seconds
         expr: time() - process_start_time_seconds{job="tocsin"}
 
-      # Fires about 10 seconds after the start and resolves 30 seconds later.
+      # Fires about 20 seconds after the start and resolves 30 seconds later.
       - alert: TocsinStartedRecently
-        expr: instance:uptime:seconds > 5 < 35
+        expr: instance:uptime:seconds > 5 < 50
         for: 4s
         labels:
           severity: info
         annotations:
           summary: '{{ $labels.instance }} has been up for {{ $value | printf "%.0f" }} seconds'
-          description: This alert resolves 35 seconds after the start.
+          description: This alert resolves 50 seconds after the start.

@@ -18,4 +18,4 @@ outbox:
 
 # Each member's own metrics are stored as samples too.
 self_scrape:
-  interval: 2s
+  interval: 10s
