@@ -51,7 +51,7 @@ record IncidentIo(
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
         var whole = new WebhookBody(notification, maxAlerts, externalUrl);
-        Map<String, String> values = metadata(render.about(whole.told()));
+        Map<String, String> values = metadata(render.forPayload(whole));
         byte[] body = whole.bytes("1", values);
         boolean tooLarge = body.length > MAX_BYTES;
         if (tooLarge) {

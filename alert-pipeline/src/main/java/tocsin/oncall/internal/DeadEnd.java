@@ -46,7 +46,7 @@ public record DeadEnd(String receiver, String text) {
                                                 .formatted(quote(name)))));
         var paged = new HashSet<String>();
         var used = new TreeSet<>(routed);
-        routed.forEach(name -> used.addAll(reach.others(name)));
+        used.addAll(reach.othersOfAll(routed));
         for (String name : used) {
             reach.fallback(name)
                     .ifPresent(to -> check.accept(to.receiver(), "a fallback in outbox"));

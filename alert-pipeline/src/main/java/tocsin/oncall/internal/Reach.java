@@ -129,6 +129,13 @@ public final class Reach {
         return names;
     }
 
+    /// The receivers that the steps and fallbacks of any of these lead to.
+    public Set<String> othersOfAll(Set<String> receivers) {
+        return receivers.stream()
+                .flatMap(name -> others(name).stream())
+                .collect(Collectors.toSet());
+    }
+
     private void addSteps(String receiver, Set<String> names) {
         var open = new ArrayDeque<>(steps(receiver));
         while (!open.isEmpty()) {

@@ -19,7 +19,7 @@
 /// | All steps with the same `after`, including their schedules' fallbacks | The steps with the next `after` |
 ///
 /// The outbox's `fallback` always waits for its own `after`. A page that stays undelivered gets the
-/// fallback of its receiver and that of the route's receiver. Somebody who is a fallback in several
+/// fallback of its receiver and that of the route's receiver. A person who is a fallback in several
 /// ways is notified once.
 ///
 /// `TocsinPagingFailed` fires within 5 s once all of these have failed. If a receiver has steps,

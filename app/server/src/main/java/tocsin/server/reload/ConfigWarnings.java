@@ -57,10 +57,9 @@ public final class ConfigWarnings {
         }
     }
 
-    /// The warnings. Those that a team's change has caused are logged now.
-    @SuppressWarnings(
-            "ReferenceEquality") // each change makes a new instance, and equals would compare all
-    // rules
+    /// The warnings. Those that a team's change has caused are logged now. Each change makes a new
+    /// configuration, whose `equals` would compare all rules.
+    @SuppressWarnings("ReferenceEquality")
     List<Verdict.Warning> current() {
         lock.lock();
         try {

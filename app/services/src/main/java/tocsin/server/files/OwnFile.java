@@ -1,5 +1,7 @@
 package tocsin.server.files;
 
+import com.google.common.base.Suppliers;
+
 import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.WithOnCall;
@@ -10,22 +12,38 @@ import tocsin.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// `tocsin.yml`, which is read first because it names other files.
 ///
 /// @param path empty if the server has none
+/// @param document the text as YAML, which is parsed once, when a key is first looked up
 public record OwnFile(
-        Optional<Path> path, String text, TocsinFile.Read settings, OnCallConfig onCall) {
+        Optional<Path> path,
+        String text,
+        TocsinFile.Read settings,
+        OnCallConfig onCall,
+        Supplier<Optional<YamlNode>> document) {
     /// The defaults.
     public static final OwnFile NONE =
-            new OwnFile(Optional.empty(), "", TocsinFile.Read.DEFAULTS, OnCallConfig.NONE);
+            new OwnFile(
+                    Optional.empty(),
+                    "",
+                    TocsinFile.Read.DEFAULTS,
+                    OnCallConfig.NONE,
+                    Optional::empty);
 
     /// Parses the file. The result must not be applied if problems were added.
     public static OwnFile read(Path path, String text, Problems problems) {
         WithOnCall<TocsinFile.Read> read =
                 WithOnCall.read(sections -> TocsinFile.read(path, text, problems, sections));
-        return new OwnFile(Optional.of(path), text, read.value(), read.onCall());
+        return new OwnFile(
+                Optional.of(path),
+                text,
+                read.value(),
+                read.onCall(),
+                Suppliers.memoize(() -> YamlReader.read("", text, new Problems())));
     }
 
     /// The patterns of the server's rule files, beginning with those of its flags.
@@ -46,7 +64,7 @@ public record OwnFile(
     }
 
     private int line(String key) {
-        return YamlReader.read("", text, new Problems()).map(top -> line(top, key)).orElse(0);
+        return document.get().map(top -> line(top, key)).orElse(0);
     }
 
     private static int line(YamlNode node, String key) {

@@ -1,6 +1,7 @@
 package tocsin.server.files;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Suppliers;
 
 import tocsin.config.RuleFiles;
 import tocsin.yaml.Problems;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,28 +25,32 @@ public record UnmatchedPattern(String pattern, boolean isSpare) {
     /// @param templates only plain names count, because distributions of Alertmanager have patterns
     ///   for folders that need not exist
     static List<UnmatchedPattern> among(List<String> rulesAndRoutes, List<String> templates) {
+        Supplier<Set<Path>> loaded = Suppliers.memoize(() -> absoluteFiles(rulesAndRoutes));
         return Stream.concat(
                         rulesAndRoutes.stream(),
                         templates.stream().filter(WILDCARDS::matchesNoneOf))
                 .distinct()
                 .filter(pattern -> RuleFiles.find(List.of(pattern), new Problems()).isEmpty())
-                .map(pattern ->
-                        new UnmatchedPattern(pattern, waitsForFiles(pattern, rulesAndRoutes)))
+                .map(pattern -> new UnmatchedPattern(pattern, waitsForFiles(pattern, loaded)))
                 .toList();
     }
 
-    private static boolean waitsForFiles(String pattern, List<String> all) {
+    private static Set<Path> absoluteFiles(List<String> patterns) {
+        return RuleFiles.find(patterns, new Problems()).stream()
+                .map(file -> file.toAbsolutePath().normalize())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean waitsForFiles(String pattern, Supplier<Set<Path>> loaded) {
         if (WILDCARDS.matchesNoneOf(pattern)) {
             return false;
         }
-        Set<Path> loaded =
-                RuleFiles.find(all, new Problems()).stream()
-                        .map(file -> file.toAbsolutePath().normalize())
-                        .collect(Collectors.toSet());
+
         try (Stream<Path> entries =
                 Files.list(Path.of(pattern).toAbsolutePath().normalize().resolveSibling(""))) {
             return entries.allMatch(entry ->
-                    loaded.contains(entry) || String.valueOf(entry.getFileName()).startsWith("."));
+                    loaded.get().contains(entry)
+                            || String.valueOf(entry.getFileName()).startsWith("."));
         } catch (IOException _) {
             return false;
         }

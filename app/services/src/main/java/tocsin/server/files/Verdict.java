@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The warnings about a configuration that has loaded. `check-config` prints them, and a member
@@ -120,10 +119,7 @@ public final class Verdict {
     private void checkOutbox(PipelineConfig pipeline, OnCallConfig onCall) {
         Reach reach = ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
         Set<String> routed = ConfiguredReach.routed(pipeline.route());
-        Set<String> reached =
-                routed.stream()
-                        .flatMap(name -> reach.others(name).stream())
-                        .collect(Collectors.toSet());
+        Set<String> reached = reach.othersOfAll(routed);
         for (String name :
                 new TreeSet<>(Sets.difference(pipeline.outbox().byReceiver().keySet(), routed))) {
             String key = "outbox.receivers." + name;

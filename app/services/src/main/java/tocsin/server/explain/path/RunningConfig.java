@@ -101,7 +101,7 @@ public record RunningConfig(
         pipeline.route().walk(route -> routed.add(route.receiver()));
         var unused = new TreeSet<>(reach.working());
         unused.removeAll(routed);
-        routed.forEach(each -> unused.removeAll(reach.others(each)));
+        unused.removeAll(reach.othersOfAll(routed));
         return unused.stream()
                 .filter(name -> concerns(name, alert))
                 .filter(name ->
