@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executor;
 
-/// Calls a store's `sync` every second and its `maintain` every minute, never concurrently. A
-/// failure is logged once and retried.
+/// Calls a store's `sync` within a second of a write and its `maintain` every minute, never
+/// concurrently. A failure is logged once and retried.
 ///
 /// After the clock jumps forward, maintenance pauses for an hour. A wrong clock would otherwise
 /// expire blocks irreversibly.
@@ -66,6 +66,9 @@ public final class Housekeeping implements AutoCloseable {
         boolean due = monotonic - maintained >= MAINTAIN.toNanos() && isClockTrusted(monotonic);
         if (due) {
             maintained = monotonic;
+        } else if (!store.needsSync()) {
+            loop.after(SYNC, this::tick);
+            return;
         }
         io.execute(() -> {
             String failure = work(due, now);

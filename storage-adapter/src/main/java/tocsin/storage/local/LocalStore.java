@@ -361,6 +361,10 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         logs.sync();
     }
 
+    boolean needsSync() {
+        return logs.needSync();
+    }
+
     /// Writes complete ranges to blocks, truncates the WAL, compacts blocks and applies retention.
     /// Call it about every minute, from one thread; it may take long.
     ///

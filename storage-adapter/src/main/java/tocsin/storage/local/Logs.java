@@ -121,6 +121,10 @@ final class Logs implements AutoCloseable {
         late.wal().sync();
     }
 
+    boolean needSync() {
+        return main.wal().needsSync() || late.wal().needsSync();
+    }
+
     @Override
     public void close() throws IOException {
         try {

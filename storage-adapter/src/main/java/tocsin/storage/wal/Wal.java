@@ -37,7 +37,7 @@ public final class Wal implements LogSink, AutoCloseable {
 
     private int number;
     private long offset;
-    private boolean unsynced;
+    private volatile boolean unsynced;
     private ByteOut inFlight = new ByteOut(1 << 16);
     private int flushed;
     private volatile long written;
@@ -258,6 +258,11 @@ public final class Wal implements LogSink, AutoCloseable {
         } finally {
             writing.unlock();
         }
+    }
+
+    /// Whether [#sync] has anything to do. It does not block.
+    public boolean needsSync() {
+        return unsynced;
     }
 
     /// Flushes, syncs and closes the log.

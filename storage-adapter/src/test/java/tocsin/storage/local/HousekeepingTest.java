@@ -30,11 +30,19 @@ class HousekeepingTest {
 
     private LocalStore store;
     private Housekeeping housekeeping;
+    private int handoffs;
 
     @BeforeEach
     void open() throws IOException {
         store = LocalStore.open(StoreSettings.of(folder), new PrometheusRegistry(), new Random(1));
-        housekeeping = Housekeeping.start(store, member, Runnable::run);
+        housekeeping =
+                Housekeeping.start(
+                        store,
+                        member,
+                        task -> {
+                            handoffs++;
+                            task.run();
+                        });
         Instant now = loop.now();
         for (Instant at = now.minus(Duration.ofHours(12));
                 at.isBefore(now);
@@ -67,5 +75,17 @@ class HousekeepingTest {
         member.skew(Duration.ofDays(400));
         loop.advance(Duration.ofMinutes(65));
         assertThat(store.blocks()).isEmpty();
+    }
+
+    @Test
+    void anIdleStoreIsOnlyMaintainedAndAWriteIsSyncedWithinASecond() {
+        handoffs = 0;
+        loop.advance(Duration.ofMinutes(2));
+        assertThat(handoffs).isEqualTo(2);
+
+        store.append(List.of(new Sample(UP, loop.now().toEpochMilli(), 1)));
+        assertThat(store.needsSync()).isTrue();
+        loop.advance(Duration.ofSeconds(1));
+        assertThat(store.needsSync()).isFalse();
     }
 }
