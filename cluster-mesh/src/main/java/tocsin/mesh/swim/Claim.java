@@ -3,8 +3,6 @@ package tocsin.mesh.swim;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 
-import java.util.regex.Pattern;
-
 /// A membership update about one member.
 ///
 /// @param address its `host:port`
@@ -13,14 +11,13 @@ import java.util.regex.Pattern;
 public record Claim(String name, String address, long incarnation, Standing standing, String by) {
 
     private static final int LONGEST = 512;
-    private static final Pattern ADDRESS = Pattern.compile("[^\\s/]+:[0-9]{1,5}");
 
     /// Validates the fields.
     public Claim {
         if (name.isEmpty() || name.length() > LONGEST || address.length() > LONGEST) {
             throw new IllegalArgumentException("invalid length of a member's name or address");
         }
-        if (!ADDRESS.matcher(address).matches() || port(address) > 0xffff) {
+        if (!isAddress(address)) {
             throw new IllegalArgumentException("invalid member address, expected host:port");
         }
         if (by.length() > LONGEST) {
@@ -31,8 +28,20 @@ public record Claim(String name, String address, long incarnation, Standing stan
         }
     }
 
-    private static int port(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    /// Every packet has a claim, and a regular expression would take half the time of decoding it.
+    private static boolean isAddress(String address) {
+        int colon = address.lastIndexOf(':');
+        for (int i = 0; i < address.length(); i++) {
+            char c = address.charAt(i);
+            if (i > colon ? c < '0' || c > '9' : c == '/' || c == ' ' || (c >= '\t' && c <= '\r')) {
+                return false;
+            }
+        }
+        int digits = address.length() - colon - 1;
+        return colon > 0
+                && digits >= 1
+                && digits <= 5
+                && Integer.parseInt(address, colon + 1, address.length(), 10) <= 0xffff;
     }
 
     static Claim alive(String name, String address, long incarnation) {

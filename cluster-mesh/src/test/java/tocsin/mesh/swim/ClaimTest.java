@@ -59,11 +59,21 @@ final class ClaimTest {
                 "b:123456",
                 "b:65536",
                 "b c:9094",
+                "b\n:9094",
+                "9094",
+                "b:+1",
+                "b:000001",
                 "http://b:1"
             })
     void anInvalidAddressIsRejected(String address) {
         assertThatThrownBy(() -> Claim.alive("b", address, 1))
                 .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b:0", "[::1]:65535", "fe80::1%eth0:00080", "bücher.example:1"})
+    void aHostWithAPortIsAccepted(String address) {
+        assertThat(Claim.alive("b", address, 1).address()).isEqualTo(address);
     }
 
     @Test
