@@ -1,11 +1,14 @@
 package tocsin.server.api.alertmanager;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,6 +24,10 @@ final class Timestamps {
                         + "(?:Z|(?<sign>[+-])(?<offsetHour>[01]\\d|2[0-4])"
                         + "(?::?(?<offsetMinute>[0-5]\\d|60)(?::(?<offsetSecond>[0-5]\\d))?)?)?)?",
                     Pattern.CASE_INSENSITIVE);
+
+    /// A matcher would copy this table to look up its first name.
+    private static final Map<String, Integer> GROUPS = TIME.namedGroups();
+
     static final Instant UNSET = Instant.parse("0001-01-01T00:00:00Z");
 
     private Timestamps() {}
@@ -67,7 +74,7 @@ final class Timestamps {
         if (!parts.matches()) {
             throw new DateTimeException("not a time");
         }
-        String nanos = Objects.requireNonNullElse(parts.group("fraction"), "") + "000000000";
+        String nanos = Objects.requireNonNullElse(group(parts, "fraction"), "") + "000000000";
         LocalDateTime local =
                 LocalDate.of(number(parts, "year"), number(parts, "month"), number(parts, "day"))
                         .atTime(
@@ -79,15 +86,19 @@ final class Timestamps {
                 3600 * number(parts, "offsetHour")
                         + 60 * number(parts, "offsetMinute")
                         + number(parts, "offsetSecond");
-        int offset = "-".equals(parts.group("sign")) ? -seconds : seconds;
+        int offset = "-".equals(group(parts, "sign")) ? -seconds : seconds;
         // Java has no offsets above 18 hours, and RFC 3339 has none with seconds.
         return seconds <= ZoneOffset.MAX.getTotalSeconds() && seconds % 60 == 0
                 ? local.atOffset(ZoneOffset.ofTotalSeconds(offset))
                 : local.minusSeconds(offset).atOffset(ZoneOffset.UTC);
     }
 
-    private static int number(Matcher parts, String group) {
-        String digits = parts.group(group);
+    private static int number(Matcher parts, String name) {
+        String digits = group(parts, name);
         return digits == null ? 0 : Integer.parseInt(digits);
+    }
+
+    private static @Nullable String group(Matcher parts, String name) {
+        return parts.group(Objects.requireNonNull(GROUPS.get(name)));
     }
 }
