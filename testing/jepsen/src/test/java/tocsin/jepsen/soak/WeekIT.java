@@ -46,6 +46,9 @@ import java.util.stream.IntStream;
 /// file, arrays in the heap, and silences that never end. Heap and silences are judged both with
 /// and without their leak, so that it hides no real one. The measurements are written to
 /// `target/soak.tsv`, and each day's heaps to `target/heap-*.txt`.
+///
+/// Each step of the clock also plants an outage, which members remember for 60 days. So the map
+/// `uptime` is judged in the same way, with one planted entry for each member and step.
 @Tag("soak")
 final class WeekIT {
     private static final int DAYS = Integer.getInteger("tocsin.soak.days", 10);
@@ -118,7 +121,10 @@ final class WeekIT {
                         "a leaking live heap bytes",
                         "a leaking silences entries",
                         "b leaking silences entries",
-                        "c leaking silences entries");
+                        "c leaking silences entries",
+                        "a leaking uptime entries",
+                        "b leaking uptime entries",
+                        "c leaking uptime entries");
     }
 
     /// A step of the clock looks like a pause of all members, and only a group that has been
@@ -259,7 +265,9 @@ final class WeekIT {
         var lines = new ArrayList<String>();
         for (Member member : cluster.members()) {
             var usage = new TreeMap<>(Usage.of(member));
-            separate(usage, "silences entries", hour / STEP_HOURS + 1);
+            long steps = hour / STEP_HOURS + 1;
+            separate(usage, "silences entries", steps);
+            separate(usage, "uptime entries", steps * cluster.members().size());
             if (hour % 12 == 9) {
                 Path classes =
                         MEASUREMENTS.resolveSibling(
