@@ -114,6 +114,7 @@
     <test.no.aot>1</test.no.aot>
     <!-- Simulations get the optimizing compiler in the tiers that run them for minutes. -->
     <simulation.jit>-XX:TieredStopAtLevel=1</simulation.jit>
+    <server.forks>2</server.forks>
     <test.options/>
     <coverage.agent/>
     <!-- Without the two sizes, loading classes and compiling them would cause full collections. -->
@@ -378,6 +379,8 @@
       <properties>
         <groups>soak</groups>
         <excludedGroups/>
+        <!-- TeamFairnessTest measures delays, so no other members may start beside it. -->
+        <server.forks>1</server.forks>
         <test.no.aot/>
         <simulation.jit/>
       </properties>

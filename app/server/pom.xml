@@ -49,7 +49,7 @@
       <!-- These tests mostly wait for members, and no other module can be built meanwhile. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><forkCount>2</forkCount></configuration>
+        <configuration><forkCount>${server.forks}</forkCount></configuration>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

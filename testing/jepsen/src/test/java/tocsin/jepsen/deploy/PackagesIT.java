@@ -7,6 +7,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
@@ -70,8 +72,10 @@ class PackagesIT {
                         + " --cluster.listen-address=");
     }
 
+    /// Runs alone, because the start-up cache gets only the CPU time that others leave.
     @Test
     @Tag("soak")
+    @ResourceLock(Resources.GLOBAL)
     void theDebianPackageInstallsRunsAndKeepsItsData() {
         shell("dpkg -i *.deb; echo '# edited' >>/etc/default/tocsin; dpkg -i *.deb");
         assertThat(shell("cat /etc/default/tocsin")).endsWith("# edited");
