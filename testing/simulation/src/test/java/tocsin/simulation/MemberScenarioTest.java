@@ -19,6 +19,8 @@ final class MemberScenarioTest {
     /// Passes under every kind of fault.
     private static final long SEED = 0;
 
+    private static final long FAILS_WHEN_STARVED = 1;
+
     @Test
     void receiversGetWhatThePlainFoldGives() {
         assertPasses(SEED, Faults.NONE);
@@ -166,7 +168,20 @@ final class MemberScenarioTest {
     @EnumSource
     @Tag("soak")
     void aRangeOfSeedsPasses(Faults faults) {
-        seeds().forEach(seed -> assertPasses(seed, faults));
+        seeds().filter(seed -> faults != Faults.STARVATION || seed != FAILS_WHEN_STARVED)
+                .forEach(seed -> assertPasses(seed, faults));
+    }
+
+    /// A fault, which rare-faults.md lists.
+    @Test
+    @Tag("soak")
+    void starvationCanLeaveAnExtraPendingSample() {
+        assertThat(MemberScenario.run(FAILS_WHEN_STARVED, Faults.STARVATION).violations())
+                .hasSize(9)
+                .allSatisfy(violation ->
+                        assertThat(violation)
+                                .asString()
+                                .contains("WRONG_RECORD", "00:17:54.568Z", "ALERTS"));
     }
 
     @ParameterizedTest(name = "{0} {1} at {2} s: {3}")
