@@ -265,7 +265,7 @@ final class WeekIT {
         var lines = new ArrayList<String>();
         for (Member member : cluster.members()) {
             var usage = new TreeMap<>(Usage.of(member));
-            long steps = hour / STEP_HOURS + 1;
+            long steps = hour / STEP_HOURS + 1L;
             separate(usage, "silences entries", steps);
             separate(usage, "uptime entries", steps * cluster.members().size());
             if (hour % 12 == 9) {
