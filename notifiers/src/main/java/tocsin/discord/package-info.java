@@ -1,4 +1,6 @@
 /// The Discord integration.
+///
+/// Requests have `wait=true`, without which Discord reports no failures.
 @NullMarked
 package tocsin.discord;
 
