@@ -15,6 +15,19 @@
 ///
 /// Nothing waits for a peer that has yet to open its maps. Nor is one awaited that returns within
 /// two seconds of being dropped: one slow member would otherwise delay the pages of all.
+///
+/// A member gets a lease in these steps:
+///
+/// - A member that sees no live peer's lease writes its own to the map `claims`.
+/// - Each live peer stores it and replies. If the peer has a lease that wins the merge, the reply
+///   contains it.
+/// - After all replies, or `ackTimeout`, the member sends if no live peer's lease has won and the
+///   notification log still calls for it.
+/// - If it sends without all replies, it first raises its lease's epoch. A late peer's request for
+///   the same flush then loses, and the reply stops that peer.
+///
+/// A failed attempt releases the lease, because a peer may reach the receiver. After a success the
+/// lease expires by itself, which covers the replication of the log entry.
 @NullMarked
 package tocsin.notify.lease;
 
