@@ -17,6 +17,8 @@
 /// A member that starts while a sender is behind learns since when from a replicated sample of the
 /// late series, as soon as one of them catches up. It cannot tell which series ended meanwhile, so
 /// that backlog rewinds all its rules. Tocsin follows the metrics that rules read, and `up`.
+///
+/// The rewind includes the late series that arrived at the same time, or ended meanwhile.
 @NullMarked
 package tocsin.rules.internal.backlog;
 

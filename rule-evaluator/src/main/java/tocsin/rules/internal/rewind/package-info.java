@@ -11,6 +11,9 @@
 /// get that one. A rule with `keep_firing_for` is evaluated again from that much earlier. If a
 /// group is reloaded or moves meanwhile, its rewind starts over, with those of the groups that read
 /// its results.
+///
+/// A member that takes a group after a fault also rewinds its alerting rules for the last
+/// evaluation, which two members may have run.
 @NullMarked
 package tocsin.rules.internal.rewind;
 

@@ -33,6 +33,16 @@
 ///
 /// The probe is a query for `tocsin:storage_probe`. Without it, an error in a rule would be
 /// repeated as a missed evaluation.
+///
+/// The settle time counts towards the 15 minutes for which a resolution is repeated.
+///
+/// After a restart, a member waits the settle time for what the senders have queued, unless a peer
+/// has kept evaluating and hands it a group.
+///
+/// `RemoteStorageIT`, in the tier `soak`, stops a real VictoriaMetrics for three minutes, with an
+/// incident in the second, while vmagent queues the samples. For each of six groups on three
+/// members, it requires no false page or resolution, one page for the incident, and every recorded
+/// point.
 @NullMarked
 package tocsin.rules.internal.schedule;
 

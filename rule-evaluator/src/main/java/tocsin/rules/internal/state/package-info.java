@@ -17,6 +17,11 @@
 ///
 /// A series is overdue by its interval. The interval is the lower quartile of its recent gaps, or a
 /// half, third or quarter of that if all gaps are multiples of it.
+///
+/// An alert depends on the series that agree with it on all labels that both have, also through
+/// recording rules. If no series of a selector agrees, it depends on all of them. A rule that
+/// consists of `absent_over_time` calls is not held by the series that it names, because their
+/// missing samples could only end the alert sooner.
 @NullMarked
 package tocsin.rules.internal.state;
 
