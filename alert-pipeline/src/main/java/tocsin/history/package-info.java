@@ -8,6 +8,9 @@
 /// copy new events about five times a second, and a member that dies takes the rest with it until
 /// it returns. Before it answers, a member spends up to 2 seconds fetching its peers' latest
 /// events. Equal observations of several members within 5 seconds appear once.
+///
+/// From 0.4.0, a history record ends with a typed detail, which 0.2.0 and 0.3.0 ignore. A detail of
+/// an unknown type is shown only to readers without a scope.
 @NullMarked
 package tocsin.history;
 

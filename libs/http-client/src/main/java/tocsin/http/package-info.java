@@ -8,6 +8,9 @@
 /// | responds before it has read the whole body, for example with 413 | uses that response |
 /// | goes silent | reports an unknown outcome at the timeout, and closes that connection and all idle ones to the server |
 /// | gets a new address | uses it for each new connection. A connection takes requests for at most five minutes |
+///
+/// OAuth 2 servers may respond with JSON or a form, `endpoint_params` can override `grant_type`,
+/// and tokens are always sent as `Bearer`.
 @NullMarked
 package tocsin.http;
 

@@ -26,6 +26,8 @@
 /// | Incident that a rule has sent | 400 bytes | six hours after its resolution |
 /// | Parsed input of a request | 400 bytes for each PromQL token or YAML value, 200 for each template token, 120 for each state of a regular expression | the response is sent |
 /// | Rule in a replay | 4 KiB, and its parsed expression and templates | the replay ends |
+///
+/// Anti-entropy offers a peer's rejected alerts again, at a reduced rate.
 @NullMarked
 package tocsin.memory;
 

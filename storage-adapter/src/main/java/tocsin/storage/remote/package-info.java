@@ -7,6 +7,9 @@
 /// - Each tenant has its own write queue, `remote-write/NAME@TENANT`, so one that the server
 ///   throttles delays no other. The metrics have that name in `remote_name`. A queue may use what
 ///   the others leave of `max_pending`, and always an equal share of it.
+///
+/// A managed service's token is renewed every four minutes, and while that fails, it is used until
+/// it expires.
 @NullMarked
 package tocsin.storage.remote;
 
