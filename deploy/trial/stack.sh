@@ -1,5 +1,10 @@
 # shellcheck shell=bash disable=SC2154 # `run` sets the shared variables
 # The scenarios `operator` and `stack` of `run`: the values of docs/tutorials/kube-prometheus-stack.md, on the stand-in chart.
+# They cover the stack's default routes, inhibitions and template path, the export for the way back, and the import of silences.
+# The duplicate selector is not covered; it works with Helm 4 and a stand-in resource.
+# The stand-in follows the `Alertmanager` resource, its Secret and Grafana's data source in the stack's 80.13.3, and the default
+# routes, alerts, dashboard and `alertingEndpoints` in earlier versions. The pod's arguments, probes and volumes, the check of
+# `version`, and when the configuration is parsed are from the Operator's code.
 stack_values=$here/../kube-prometheus-stack
 
 deploy_stack() { inside helm upgrade --install kube-prometheus-stack "$here/stack" --namespace trial "$@" >/dev/null; }

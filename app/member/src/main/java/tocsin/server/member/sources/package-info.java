@@ -48,6 +48,8 @@
 /// checkpoint.
 ///
 /// Each has its own metrics, whose label `rule_group` names the source.
+///
+/// `SilentSourcesTest` runs this on whole members in virtual time.
 @NullMarked
 package tocsin.server.member.sources;
 
