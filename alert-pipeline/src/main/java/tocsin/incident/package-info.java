@@ -16,6 +16,8 @@
 /// again when the steps restart.
 ///
 /// An inhibition or a scheduled silence that begins and ends between two flushes restarts nothing.
+///
+/// The oldest unacknowledged alert of a group sets the pace of `every`.
 @NullMarked
 package tocsin.incident;
 

@@ -5,6 +5,8 @@
 /// - One member's import reaches the whole cluster. If several import, the newest version of each
 ///   silence and entry wins, including edits made in Tocsin. A member with `--cluster.peer` imports
 ///   once the cluster has settled, before it sends anything.
+///
+/// Escalation timers of imported notifications start at the next notification.
 @NullMarked
 package tocsin.server.migration;
 
