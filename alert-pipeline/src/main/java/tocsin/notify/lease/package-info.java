@@ -28,6 +28,8 @@
 ///
 /// A failed attempt releases the lease, because a peer may reach the receiver. After a success the
 /// lease expires by itself, which covers the replication of the log entry.
+///
+/// `ackTimeout` bounds the wait for replies and for the disk, and is checked every 250 ms.
 @NullMarked
 package tocsin.notify.lease;
 
