@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /// Holds a member's components as Dropwizard managed objects, which stop in reverse order.
@@ -19,15 +20,31 @@ public final class Lifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
     private final ContainerLifeCycle container = new ContainerLifeCycle();
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /// Guarded by `lock`.
+    private boolean closing;
 
     /// An empty, running lifecycle.
     public Lifecycle() {
         LifeCycle.start(container);
     }
 
-    /// Registers a component that is already open, and returns it.
+    /// Registers a component that is already open, and returns it. Part of a start runs in the
+    /// background, so a component can come after [#close] has begun. It is then closed at once.
     public <T extends AutoCloseable> T opened(String name, T part) {
-        container.addManaged(new JettyManaged(new Step(name, part)));
+        var step = new JettyManaged(new Step(name, part));
+        lock.lock();
+        try {
+            if (!closing) {
+                container.addManaged(step);
+                return part;
+            }
+        } finally {
+            lock.unlock();
+        }
+        LifeCycle.start(step);
+        LifeCycle.stop(step);
         return part;
     }
 
@@ -46,6 +63,9 @@ public final class Lifecycle implements AutoCloseable {
     /// exception, and carries the others as suppressed.
     @Override
     public void close() {
+        lock.lock();
+        closing = true;
+        lock.unlock();
         if (container.isRunning()) {
             LifeCycle.stop(container);
         }

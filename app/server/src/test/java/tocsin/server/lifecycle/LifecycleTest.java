@@ -20,6 +20,15 @@ class LifecycleTest {
     }
 
     @Test
+    void aComponentThatOpensDuringOrAfterTheCloseIsClosedToo() {
+        var lifecycle = new Lifecycle();
+        lifecycle.opened("a", () -> lifecycle.opened("during", () -> closed.add("during")));
+        lifecycle.close();
+        lifecycle.opened("after", () -> closed.add("after"));
+        assertThat(closed).containsExactly("during", "after");
+    }
+
+    @Test
     void thePartsOfAKindAreKnown() {
         try (var lifecycle = new Lifecycle()) {
             lifecycle.opened("other", () -> closed.add("other"));
