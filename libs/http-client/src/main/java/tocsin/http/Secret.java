@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.charset.CodingErrorAction;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +43,13 @@ public final class Secret {
         try {
             return CredentialFiles.read(file, MAX_BYTES, CodingErrorAction.REPORT).strip();
         } catch (IOException e) {
-            throw new SayableException("cannot read the secret file " + file + ": " + e, e);
+            String cause =
+                    switch (e) {
+                        case NoSuchFileException _ -> "no such file or directory";
+                        case AccessDeniedException _ -> "permission denied";
+                        default -> String.valueOf(e.getMessage());
+                    };
+            throw new SayableException("cannot read the secret file " + file + ": " + cause, e);
         }
     }
 
