@@ -75,7 +75,10 @@ class ExplainFirstLineTest {
               - {matchers: [team=eager], repeat_interval: 2s}
               - {matchers: [team=split], receiver: web, continue: true}
               - {matchers: [team=split, job=api], receiver: pager, active_time_intervals: [never]}
+              - {matchers: [region=north], receiver: web}
+              - {matchers: [priority=urgent], receiver: pager}
             inhibit_rules:
+            - {source_matchers: [alertname=RackDown], target_matchers: [alertname=SwitchDown]}
             - {source_matchers: [alertname=ClusterDown], target_matchers: [alertname=PodDown], equal: [cluster]}
             - {source_matchers: [alertname=NodeDown], target_matchers: [alertname=MysqlDown], equal: [instance]}
             time_intervals:
@@ -125,7 +128,7 @@ class ExplainFirstLineTest {
         silence("alertname=Reboot instance=db7");
         silence("alertname=Patch instance=db1");
         String lifted = silence("alertname=Upgrade");
-        post(1_200, "ClusterDown", "NodeDown instance=db3:9100");
+        post(1_200, "ClusterDown", "RackDown", "NodeDown instance=db3:9100");
         post(
                 1_200,
                 "ApiDown severity=Critical",
@@ -135,6 +138,8 @@ class ExplainFirstLineTest {
                 "Backup",
                 "Reboot instance=db7:9100",
                 "Upgrade",
+                "SwitchDown",
+                "Unranked priority=low",
                 "PodDown",
                 "MysqlDown instance=db3:9104",
                 "Toner team=office",
@@ -197,6 +202,10 @@ class ExplainFirstLineTest {
                 Duration.ofSeconds(30),
                 () -> assertThat(run("history Upgrade")).contains("silenced"));
         run("silence expire " + lifted);
+        Await.result(
+                Duration.ofSeconds(30),
+                () -> assertThat(run("history SwitchDown")).contains("inhibited"));
+        post(0, "RackDown");
         silence("alertname=Hushed");
         api.send(
                 "POST",
@@ -331,6 +340,7 @@ class ExplainFirstLineTest {
                     Till | even with continue: true
                     Proxy | no label env
                     Ledger | env="staging"
+                    Unranked | it has priority="low"
                     Owl | in Asia/Tokyo is outside
                     Apple | no label cluster
                     Nag | repeat_interval (2s) had passed
@@ -382,6 +392,12 @@ class ExplainFirstLineTest {
         String answer = await("Mixed", "11 alerts");
         assertThat(rows(answer)).as(answer).isLessThanOrEqualTo(40);
         assertThat(answer).contains("status code 401", "outside of never", "--full shows the rest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Upgrade,expired early", "SwitchDown,had ended"})
+    void aMutingThatHasEndedIsNoNearMiss(String name, String cause) {
+        assertThat(await(name, cause)).containsOnlyOnce(cause).doesNotContain("did not apply");
     }
 
     @Test

@@ -6,12 +6,14 @@ import static java.util.stream.Collectors.joining;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.Tracked;
+import tocsin.history.internal.detail.Detail;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.reason.Description;
 import tocsin.server.explain.path.Finding.Weight;
 
 import java.time.Instant;
@@ -27,16 +29,19 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
     private static final int MAX_COMPARED = 200;
 
     Stream<Finding> applied() {
-        List<Fingerprint> ids = alert.inhibitedBy();
         Labels target = alert.labels();
-        return others.stream()
-                .map(Episode::labels)
-                .filter(each -> ids.contains(each.fingerprint()))
+        return labelsOf(alert.inhibitedBy())
                 .flatMap(source ->
                         config.inhibitRules().stream()
                                 .filter(rule -> inhibits(rule, source, target))
                                 .map(rule -> applied(rule, source)))
                 .limit(1);
+    }
+
+    private Stream<Labels> labelsOf(List<Fingerprint> ids) {
+        return others.stream()
+                .map(Episode::labels)
+                .filter(each -> ids.contains(each.fingerprint()));
     }
 
     private Finding applied(InhibitRule rule, Labels source) {
@@ -70,9 +75,21 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return inhibitor.muting(target, at).isPresent();
     }
 
-    Stream<NearMiss> nearMisses() {
+    /// @param ended the mutings to leave out
+    Stream<NearMiss> nearMisses(List<Description> ended) {
         Instant at = alert.decidedAt();
-        return config.inhibitRules().stream().flatMap(rule -> nearMiss(rule, at).stream());
+        List<Labels> sources =
+                ended.stream()
+                        .flatMap(each ->
+                                each instanceof Detail.Inhibited(var ids, _)
+                                        ? labelsOf(ids)
+                                        : Stream.empty())
+                        .toList();
+        return config.inhibitRules().stream()
+                .filter(rule ->
+                        sources.stream()
+                                .noneMatch(source -> inhibits(rule, source, alert.labels())))
+                .flatMap(rule -> nearMiss(rule, at).stream());
     }
 
     private Optional<NearMiss> nearMiss(InhibitRule rule, Instant at) {

@@ -10,6 +10,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.reason.Description;
 import tocsin.server.explain.path.Finding.Weight;
 
 import java.util.Comparator;
@@ -71,6 +72,8 @@ public record PathTracer(
         var inhibitions = new InhibitionTrace(config, alert, others);
         var times = new TimeTrace(config, alert, routes.stream().filter(config::shows).toList());
         var silences = new SilenceTrace(config, alert);
+        var sends = new SendTrace(this, alert, routes, changes);
+        List<Description> ended = sends.endedMutings();
         List<Finding> applied =
                 Stream.of(inhibitions.applied(), times.applied(), silences.applied())
                         .flatMap(each -> each)
@@ -86,8 +89,8 @@ public record PathTracer(
                         Stage.MUTING,
                         Stream.of(
                                         times.nearMisses(),
-                                        silences.nearMisses(),
-                                        inhibitions.nearMisses())
+                                        silences.nearMisses(ended),
+                                        inhibitions.nearMisses(ended))
                                 .flatMap(each -> each)
                                 .filter(each -> each.isSlight() || !alert.isMuted())));
 
@@ -95,7 +98,6 @@ public record PathTracer(
         var onCall = new OnCallTrace(config, alert);
         routes.stream().flatMap(onCall::findings).forEach(findings::add);
         new FollowUpTrace(config, alert, routes).finding().ifPresent(findings::add);
-        var sends = new SendTrace(this, alert, routes, changes);
         sends.acknowledgement().forEach(findings::add);
         findings.addAll(sends.findings());
         // A near miss in today's configuration may not have been one when the alert was decided.

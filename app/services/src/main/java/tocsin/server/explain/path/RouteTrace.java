@@ -284,8 +284,10 @@ final class RouteTrace {
         return path.routes().size() > 2 ? ", so its parent does not notify " + parent : "";
     }
 
-    /// The alert's values of the labels by which the children of a route choose.
+    /// The alert's values of the labels by which the children of a route choose. A value that no
+    /// route wants says more than an absent label, and the alert's name says least.
     private Optional<String> unmatchedBelow(RoutePath path) {
+        Labels labels = alert.labels();
         List<String> names =
                 path.route().children().stream()
                         .filter(child ->
@@ -295,10 +297,11 @@ final class RouteTrace {
                                 Unmet.failing(child.matchers(), alert.labels()).stream().limit(1))
                         .map(Matcher::name)
                         .distinct()
-                        .sorted(Comparator.comparing(Labels.ALERT_NAME::equals))
+                        .sorted(
+                                Comparator.<String, Boolean>comparing(Labels.ALERT_NAME::equals)
+                                        .thenComparing(name -> !labels.has(name)))
                         .limit(MAX_LABELS)
                         .toList();
-        Labels labels = alert.labels();
         Optional<String> absent =
                 names.stream()
                         .filter(name -> !labels.has(name))

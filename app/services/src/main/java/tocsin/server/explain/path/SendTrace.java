@@ -10,6 +10,7 @@ import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.Detail.Attempt.Trigger;
 import tocsin.labels.Fingerprint;
+import tocsin.reason.Description;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;
@@ -70,11 +71,22 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
 
     /// Newest first.
     List<Finding> findings() {
+        return Stream.concat(failedTemplates(alert.latest()), sends().map(this::explain)).toList();
+    }
+
+    /// The silences and inhibitions whose end the findings give as a cause. They did apply, and so
+    /// are no near misses.
+    List<Description> endedMutings() {
+        return sends().flatMap(send -> lastMuting(send).stream()).map(Event::description).toList();
+    }
+
+    /// The last notification to each receiver, newest first.
+    private Stream<Send> sends() {
         List<Event> events = alert.latest();
-        var findings = new LinkedHashMap<String, Finding>();
-        for (int i = events.size() - 1; i >= 0 && findings.size() < MAX_RECEIVERS; i--) {
+        var sends = new LinkedHashMap<String, Send>();
+        for (int i = events.size() - 1; i >= 0 && sends.size() < MAX_RECEIVERS; i--) {
             Event event = events.get(i);
-            if (alert.isPage(event) && !findings.containsKey(event.receiverName())) {
+            if (alert.isPage(event) && !sends.containsKey(event.receiverName())) {
                 List<Event> before = events.subList(0, i);
                 Optional<Event> previous =
                         TracedAlert.last(
@@ -83,18 +95,12 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                         alert.isPage(each)
                                                 && each.group().equals(event.group())
                                                 && each.receiver().equals(event.receiver()));
-                findings.put(
-                        event.receiverName(),
-                        explain(
-                                new Send(
-                                        event,
-                                        previous,
-                                        before.subList(
-                                                previous.map(before::lastIndexOf).orElse(-1) + 1,
-                                                i))));
+                int since = previous.map(before::lastIndexOf).orElse(-1) + 1;
+                sends.put(
+                        event.receiverName(), new Send(event, previous, before.subList(since, i)));
             }
         }
-        return Stream.concat(failedTemplates(events), findings.values().stream()).toList();
+        return sends.values().stream();
     }
 
     /// The integrations whose last message lacked the output of a template.
@@ -297,14 +303,18 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                 .map(event -> "the alert was " + event.description().text());
     }
 
-    private Optional<String> unmuted(Send send) {
+    private Optional<Event> lastMuting(Send send) {
         // Routes with equal matchers share a group key, and one may be muted while the other sends.
         Optional<String> receiver = routesOf(send).findFirst().map(Route::receiver);
         return send.last(each ->
                         each.kind().isMuting()
                                 && each.group().equals(send.event().group())
                                 && receiver.map(each.receiver()::equals).orElse(true))
-                .filter(_ -> send.previous().isEmpty() || !isOfOthers(send))
+                .filter(_ -> send.previous().isEmpty() || !isOfOthers(send));
+    }
+
+    private Optional<String> unmuted(Send send) {
+        return lastMuting(send)
                 .map(muted ->
                         switch (muted.description()) {
                                     case Detail.Silenced(var ids) ->

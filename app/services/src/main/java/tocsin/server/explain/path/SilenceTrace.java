@@ -2,8 +2,10 @@ package tocsin.server.explain.path;
 
 import static tocsin.pipeline.DeliveryStatus.time;
 
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.reason.Description;
 import tocsin.server.explain.path.Finding.Weight;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.Silence;
@@ -54,12 +56,17 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
                                 : "the silence matches " + matchers);
     }
 
-    Stream<NearMiss> nearMisses() {
+    /// @param ended the mutings to leave out
+    Stream<NearMiss> nearMisses(List<Description> ended) {
         Instant decided = alert.decidedAt();
         Instant until = alert.until();
         return config.silences().stream()
                 .filter(each ->
                         config.shows(each)
+                                && ended.stream()
+                                        .noneMatch(muting ->
+                                                muting instanceof Detail.Silenced(var ids)
+                                                        && ids.contains(each.id()))
                                 && each.endsAt().plus(FAR).isAfter(decided)
                                 && each.startsAt().minus(FAR).isBefore(until))
                 .sorted(Comparator.comparing(Silence::updatedAt).reversed())
