@@ -36,9 +36,6 @@
 /// A step with `next: true` chooses when it is due, and keeps its choice after a handoff. It takes
 /// the next person in the rotations and the calendar who is neither on call nor removed by an
 /// override at that moment. `GET /api/tocsin/v1/schedules` gives that person as `backup`.
-///
-/// Handoffs keep their local time when the clocks change. A skipped time moves forward by the gap,
-/// and a repeated one is its first occurrence.
 @NullMarked
 package tocsin.oncall.internal;
 
