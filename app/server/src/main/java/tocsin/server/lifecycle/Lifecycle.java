@@ -64,8 +64,11 @@ public final class Lifecycle implements AutoCloseable {
     @Override
     public void close() {
         lock.lock();
-        closing = true;
-        lock.unlock();
+        try {
+            closing = true;
+        } finally {
+            lock.unlock();
+        }
         if (container.isRunning()) {
             LifeCycle.stop(container);
         }
