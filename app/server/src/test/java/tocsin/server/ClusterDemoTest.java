@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -97,14 +98,7 @@ class ClusterDemoTest {
                         .start();
         try (client) {
             await(() -> Files.readString(log), "notified pager: DiskFull");
-            String api =
-                    Pattern.compile("console +(http\\S+)")
-                                    .matcher(Files.readString(log))
-                                    .results()
-                                    .findFirst()
-                                    .orElseThrow()
-                                    .group(1)
-                            + "api/tocsin/v1/";
+            String api = api(log);
             assertThat(get(api + "explain?filter=alertname=DiskFull"))
                     .contains("Sent to")
                     .doesNotContain("backlog", "slack-and-mail");
@@ -115,6 +109,44 @@ class ClusterDemoTest {
             demo.destroy();
             demo.waitFor();
         }
+    }
+
+    /// Many groups are due at once, so the others are in flight when the first has arrived.
+    @Test
+    @Timeout(180)
+    void logsAsItsFlagsSayAndStopsWithoutWarnings(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve("demo.log");
+        Process demo =
+                new ProcessBuilder(
+                                MainProcess.command(
+                                        "demo", "--log.level=info", "--log.format=json"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try (client) {
+            await(() -> Files.readString(log), "Press Ctrl-C");
+            String inbox = api(log) + "inbox";
+            while (!get(inbox).contains("firing")) {
+                Thread.sleep(5);
+            }
+            demo.destroy();
+            assertThat(demo.waitFor()).isZero();
+            assertThat(Files.readString(log))
+                    .doesNotContain("Notify attempt failed")
+                    .contains("\"level\":\"INFO\"");
+        } finally {
+            demo.destroyForcibly();
+        }
+    }
+
+    private static String api(Path log) throws IOException {
+        return Pattern.compile("console +(http\\S+)")
+                        .matcher(Files.readString(log))
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1)
+                + "api/tocsin/v1/";
     }
 
     private String get(String url) throws Exception {

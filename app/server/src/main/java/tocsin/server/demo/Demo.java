@@ -135,8 +135,11 @@ public final class Demo {
         line.add("--storage.path=" + folder.resolve("data-" + member));
         line.add("--web.listen-address=" + LOOPBACK + webPorts.get(member));
         line.add("--cluster.listen-address=" + (cluster ? LOOPBACK + meshPorts.get(member) : ""));
-        if (flags.stream().noneMatch(flag -> flag.startsWith("--web.external-url"))) {
+        if (!isGiven("--web.external-url")) {
             line.add("--web.external-url=" + url(member));
+        }
+        if (!isGiven("--log.level")) {
+            line.add("--log.level=warn");
         }
         if (cluster) {
             line.add("--cluster.peer-name=demo-" + (member + 1));
@@ -149,7 +152,13 @@ public final class Demo {
         return line.toArray(String[]::new);
     }
 
+    private boolean isGiven(String name) {
+        return flags.stream().anyMatch(flag -> flag.startsWith(name));
+    }
+
     private void serve(List<Options> members) throws StartException, InterruptedException {
+        var log = members.getFirst().log();
+        Logging.configure(log.level(), log.format());
         Signals signals = Signals.listen();
         try (var lifecycle = new Lifecycle()) {
             for (Options member : members) {
@@ -165,6 +174,8 @@ public final class Demo {
             while (signals.take() != Signals.Request.STOP) {
                 out.println("tocsin demo: the demo does not reload; press Ctrl-C to stop it");
             }
+            // The first member is also the receiver, so notifications in flight will now fail.
+            Logging.configure(LogLevel.ERROR, log.format());
         }
         out.println("tocsin demo: stopped");
     }
@@ -212,7 +223,6 @@ public final class Demo {
     }
 
     private Path example() {
-
         return Path.of(
                 System.getProperty("tocsin.home", "."),
                 "config",

@@ -58,11 +58,11 @@ public final class Logging {
         context.addTurboFilter(hangUps);
         context.addTurboFilter(withoutReplays());
         var root = context.getLogger("ROOT");
-        root.addAppender(appender);
         root.setLevel(threshold(level));
         for (String library : LIBRARIES) {
             context.getLogger(library).setLevel(Level.WARN);
         }
+        root.addAppender(appender);
         // Jersey uses java.util.logging.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
