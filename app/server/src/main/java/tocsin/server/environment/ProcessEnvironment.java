@@ -30,8 +30,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -90,26 +88,9 @@ public final class ProcessEnvironment implements Environment {
         return opened(name + " loop", new LoopThread(name, limit, clock));
     }
 
-    /// Work that computes for long gets platform threads, which are preempted. On virtual threads,
-    /// it would occupy the carriers that alert posts and notifications need.
     @Override
     public Executor executor(String name, Work work) {
-        ExecutorService threads =
-                switch (work) {
-                    case NOTIFICATIONS, IO ->
-                            Executors.newThreadPerTaskExecutor(
-                                    Thread.ofVirtual().name(name + "-", 0).factory());
-                    case EVALUATIONS, CONFIGURATION ->
-                            Executors.newCachedThreadPool(
-                                    Thread.ofPlatform().daemon().name(name + "-", 0).factory());
-                };
-        AutoCloseable stop =
-                switch (work) {
-                    case NOTIFICATIONS, CONFIGURATION -> threads::shutdownNow;
-                    case IO, EVALUATIONS -> threads;
-                };
-        opened(name + " threads", stop);
-        return threads;
+        return WorkThreads.open(name, work, lifecycle);
     }
 
     @Override

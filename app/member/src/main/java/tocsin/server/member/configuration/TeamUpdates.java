@@ -7,7 +7,6 @@ import tocsin.server.member.environment.Environment;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Applies the changes of teams in the background, and a burst of them together.
@@ -38,11 +37,7 @@ public final class TeamUpdates {
     /// Reports a change. Does not block.
     public void schedule() {
         if (changes.getAndIncrement() == 0) {
-            try {
-                executor.execute(this::run);
-            } catch (RejectedExecutionException _) {
-                // The member is stopping, and reads its sources at the next start.
-            }
+            executor.execute(this::run);
         }
     }
 

@@ -8,6 +8,7 @@ public enum Work {
     IO,
     /// Rule evaluations, which compute for long and finish before shutdown goes on.
     EVALUATIONS,
-    /// Changes of configuration, which compute for long and are interrupted at shutdown.
+    /// Changes of configuration, which compute for long and are interrupted at shutdown. Those that
+    /// come later are dropped.
     CONFIGURATION
 }
