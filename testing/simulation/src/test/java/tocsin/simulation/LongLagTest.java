@@ -1,14 +1,12 @@
 package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import tocsin.labels.Labels;
@@ -44,15 +42,6 @@ final class LongLagTest {
     private static final String GROUP = "groups: [{name: pods, interval: 15s, rules: [%s]}]";
     private static final String RULE = "{alert: Errors%d, expr: \"%s\"}";
 
-    private static final List<LateStart> LATE_STARTS =
-            List.of(
-                    new LateStart(34, "00:22:20Z", "00:23:06.864Z"),
-                    new LateStart(52, "00:22:20Z", "00:23:06.864Z"),
-                    new LateStart(79, "00:22:20Z", "00:23:06.864Z"),
-                    new LateStart(76000363, "00:17:20Z", "00:17:36.864Z"));
-
-    record LateStart(long seed, String real, String notified) {}
-
     enum Lag {
         /// Nothing arrives, and then everything.
         STALL,
@@ -83,6 +72,10 @@ final class LongLagTest {
         "STEADY, NONE, 0",
         "STEADY, ROLLING, 0",
         "STEADY, ALL_DOWN, 0",
+        "STEADY, ALL_DOWN, 34",
+        "STEADY, ALL_DOWN, 52",
+        "STEADY, ALL_DOWN, 79",
+        "STEADY, ALL_DOWN, 76000363",
         "SLOW_CATCH_UP, NONE, 0",
         "SLOW_CATCH_UP, ROLLING, 0"
     })
@@ -105,17 +98,6 @@ final class LongLagTest {
         cluster.time.advance(STEP.multipliedBy(STEPS));
 
         IntStream.range(0, PODS).forEach(this::assertPagedOnce);
-    }
-
-    /// A fault, which rare-faults.md lists. The rewind after the restart begins in an incident.
-    @ParameterizedTest
-    @FieldSource("LATE_STARTS")
-    @Tag("long")
-    void aDowntimeInALagCanDateAnIncidentLate(LateStart known) {
-        assertThatThrownBy(() ->
-                        eachIncidentPagesOnceWithItsOwnStart(
-                                Lag.STEADY, Restart.ALL_DOWN, known.seed()))
-                .hasMessageContainingAll(known.notified(), "to be between", known.real());
     }
 
     /// The downtime gives a punctual sender a backlog, which says nothing about the other's past.
@@ -149,8 +131,7 @@ final class LongLagTest {
 
     static LongStream manySeedsPass() {
         long first = Long.getLong("tocsin.seed", 0);
-        return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 200))
-                .filter(seed -> LATE_STARTS.stream().noneMatch(known -> known.seed() == seed));
+        return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 200));
     }
 
     /// @param expression of the rule for the pod `%d`

@@ -228,7 +228,7 @@ public final class Backlogs {
             OptionalLong stalledFrom =
                     age.add(timestamp, now, interval(), maxSettle.get().toMillis());
             if (isAlwaysOld()) {
-                stalledFrom.ifPresent(from -> onDue.accept(series, new Range(from, newest)));
+                stalledFrom.ifPresent(from -> onDue.accept(series, stalled(from)));
                 oldMetrics.put(series.get(Labels.METRIC_NAME), now);
             }
             if (late) {
@@ -260,6 +260,15 @@ public final class Backlogs {
                     && hasCaughtUp()) {
                 report(series);
             }
+        }
+
+        /// The times to rewind after a stall of old timestamps. If none of its samples was due
+        /// while the previous process ran, that one's evaluations stand. A rewind hides nothing
+        /// from them, so repeating only the last ones would cut an incident in two.
+        private Range stalled(long from) {
+            long first =
+                    previousEnded.filter(end -> from < end && end <= from + age.get()).orElse(from);
+            return new Range(first, Math.max(first, newest));
         }
 
         private void addLate(Labels series, long timestamp, long now) {

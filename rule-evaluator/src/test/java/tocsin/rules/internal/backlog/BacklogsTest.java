@@ -92,6 +92,22 @@ class BacklogsTest {
                 .isEqualTo(1_000L * (HOUR - age) + 1);
     }
 
+    /// The timestamps are 180 s old, and the previous process ended at 900.
+    @ParameterizedTest
+    @CsvSource({"735, 900", "600, 600", "915, 915"})
+    void aStallOfOldTimestampsRewindsThePreviousProcessOnlyIfThatMissedASample(
+            int firstStalled, int expected) {
+        var restarted = startedAt(1_190);
+        restarted.continueFrom(Instant.ofEpochSecond(900));
+
+        for (long at = firstStalled; at < 1_200; at += 15) {
+            long now = 1_000 * Math.max(at + 180, 1_200);
+            restarted.arrived(SERIES, 1_000 * at, true, () -> now);
+        }
+
+        assertThat(due).extracting(Backlogs.Range::oldest).containsExactly(1_000L * expected);
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 3", "3, 14", "60, 3"})
     void aSenderThatFallsBehindOrCatchesUpSlowlyIsRewoundFromItsFirstLateSample(
