@@ -1,6 +1,7 @@
 package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +99,29 @@ final class LongLagTest {
         cluster.time.advance(STEP.multipliedBy(STEPS));
 
         IntStream.range(0, PODS).forEach(this::assertPagedOnce);
+    }
+
+    /// A fault, which rare-faults.md lists. The rewind after the restart begins in an incident.
+    @Test
+    @Tag("long")
+    void aDowntimeInAStallInALagCanDateAnIncidentLate() {
+        var random = new SplittableRandom(34);
+        start(random, "max_over_time(errors{pod='%d'}[1m]) > 0");
+        var sender = new SimSender(cluster, random.split());
+        scrape(sender, Duration.ZERO);
+        sender.fallBehind(
+                start.plusSeconds(76),
+                start.plusSeconds(2_400),
+                Duration.ofSeconds(200),
+                1_000,
+                0.999);
+        sender.stall(start.plusSeconds(1_554), start.plusSeconds(1_640));
+        stopAll(start.plusSeconds(1_610), 20);
+
+        cluster.time.advance(STEP.multipliedBy(STEPS));
+
+        assertThatThrownBy(() -> assertPagedOnce(4))
+                .hasMessageContainingAll("00:23:06.864Z", "to be between", "00:22:20Z");
     }
 
     /// The downtime gives a punctual sender a backlog, which says nothing about the other's past.
