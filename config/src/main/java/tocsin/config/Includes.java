@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileErrors;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -11,7 +12,6 @@ import tocsin.yaml.YamlNode.Sequence;
 import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -160,11 +160,12 @@ final class Includes {
                     .map(top -> collect(file, Fields.of(top, problems)))
                     .orElse(List.of());
         } catch (IOException e) {
-            String reason =
-                    e instanceof AccessDeniedException ? "permission denied" : e.getMessage();
             problems.add(
                     new Problems.Problem(
-                            file.toString(), 0, "", "cannot read the file: " + reason));
+                            file.toString(),
+                            0,
+                            "",
+                            "cannot read the file: " + FileErrors.reason(e)));
             return List.of();
         }
     }

@@ -2,10 +2,10 @@ package tocsin.http;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.files.internal.FileErrors;
+
 import java.io.IOException;
 import java.nio.charset.CodingErrorAction;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,13 +43,8 @@ public final class Secret {
         try {
             return CredentialFiles.read(file, MAX_BYTES, CodingErrorAction.REPORT).strip();
         } catch (IOException e) {
-            String cause =
-                    switch (e) {
-                        case NoSuchFileException _ -> "no such file or directory";
-                        case AccessDeniedException _ -> "permission denied";
-                        default -> String.valueOf(e.getMessage());
-                    };
-            throw new SayableException("cannot read the secret file " + file + ": " + cause, e);
+            throw new SayableException(
+                    "cannot read the secret file " + file + ": " + FileErrors.reason(e), e);
         }
     }
 

@@ -13,6 +13,7 @@ import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileErrors;
 import tocsin.files.internal.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -34,9 +35,7 @@ import tocsin.server.metrics.ProcessMetrics;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -307,15 +306,9 @@ public final class ConfigReader {
     private String text(Path path) throws StartException {
         try {
             return TextFiles.read(path);
-        } catch (NoSuchFileException e) {
-            throw new StartException("cannot read the configuration " + path + ": no such file", e);
-        } catch (AccessDeniedException e) {
-            throw new StartException(
-                    "cannot read the configuration " + path + ": permission denied", e);
-
         } catch (IOException e) {
             throw new StartException(
-                    "cannot read the configuration " + path + ": " + e.getMessage(), e);
+                    "cannot read the configuration " + path + ": " + FileErrors.reason(e), e);
         }
     }
 }

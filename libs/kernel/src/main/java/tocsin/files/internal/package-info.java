@@ -1,4 +1,5 @@
-/// Copies of configuration files in the data directory. This package is not API.
+/// Copies of configuration files in the data directory, and the wording of file errors. This
+/// package is not API.
 @NullMarked
 package tocsin.files.internal;
 

@@ -1,7 +1,7 @@
 package tocsin.server.cli.backup;
 
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ record ArchiveFolder(Path directory, int keep) {
             return old;
         } catch (IOException e) {
             throw new CommandException(
-                    "cannot delete old archives in " + directory + ": " + CommandFiles.describe(e));
+                    "cannot delete old archives in " + directory + ": " + FileErrors.describe(e));
         }
     }
 }

@@ -4,8 +4,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 
 import java.io.IOException;
@@ -72,8 +72,7 @@ public final class BackupCommand implements Callable<Integer> {
             Manifest manifest = download(file);
             globals.streams().out().print("Wrote " + file + " (" + manifest.summary() + ")\n");
         } catch (IOException e) {
-            throw new CommandException(
-                    "cannot back up to " + file + ": " + CommandFiles.describe(e));
+            throw new CommandException("cannot back up to " + file + ": " + FileErrors.describe(e));
         }
     }
 

@@ -4,9 +4,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.files.internal.FileErrors;
 import tocsin.files.internal.PrivateFiles;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.files.RestoreMarker;
@@ -54,7 +54,7 @@ public final class RestoreCommand implements Callable<Integer> {
             globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
             return 0;
         } catch (IOException e) {
-            throw new CommandException("cannot restore " + file + ": " + CommandFiles.describe(e));
+            throw new CommandException("cannot restore " + file + ": " + FileErrors.describe(e));
         }
     }
 

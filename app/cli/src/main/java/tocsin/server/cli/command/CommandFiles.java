@@ -1,13 +1,11 @@
 package tocsin.server.cli.command;
 
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileErrors;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -38,17 +36,7 @@ public final class CommandFiles {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw new CommandException("cannot write " + file + ": " + e.getMessage());
+            throw new CommandException("cannot write " + file + ": " + FileErrors.reason(e));
         }
-    }
-
-    /// The path and cause of a failure.
-    public static String describe(IOException e) {
-        return switch (e) {
-            case NoSuchFileException _ -> e.getMessage() + ": no such file or directory";
-            case AccessDeniedException _ -> e.getMessage() + ": permission denied";
-            case FileAlreadyExistsException _ -> e.getMessage() + ": file exists";
-            default -> String.valueOf(e.getMessage());
-        };
     }
 }

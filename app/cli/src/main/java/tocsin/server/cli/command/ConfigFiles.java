@@ -5,6 +5,7 @@ import tocsin.config.RuleFiles;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileErrors;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -18,7 +19,6 @@ import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,17 +33,8 @@ public final class ConfigFiles {
         try {
             return TextFiles.read(file);
         } catch (IOException e) {
-            throw new CommandException("open " + file + ": " + reason(e));
+            throw new CommandException("open " + file + ": " + FileErrors.reason(e));
         }
-    }
-
-    /// Why a file cannot be read.
-    public static String reason(IOException e) {
-        return switch (e) {
-            case NoSuchFileException _ -> "no such file or directory";
-
-            default -> String.valueOf(e.getMessage());
-        };
     }
 
     /// A reader whose senders are never used.

@@ -2,11 +2,11 @@ package tocsin.server.cli.configs;
 
 import tocsin.config.internal.RuleVariables;
 import tocsin.files.TextFiles;
+import tocsin.files.internal.FileErrors;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.configs.ConfigException;
 import tocsin.server.configs.DocumentKey;
 import tocsin.server.configs.GroupYaml;
@@ -64,7 +64,7 @@ final class RuleFolder {
         } catch (UncheckedIOException e) {
             throw new CommandException("cannot read " + e.getMessage());
         } catch (IOException e) {
-            throw new CommandException("cannot read " + CommandFiles.describe(e));
+            throw new CommandException("cannot read " + FileErrors.describe(e));
         }
         if (!reader.problems.isEmpty()) {
             throw new CommandException(reader.problems.report().strip());

@@ -5,8 +5,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.duration.DurationText;
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 
 import java.io.IOException;
@@ -75,7 +75,7 @@ public final class ExportCommand implements Callable<Integer> {
             return 0;
         } catch (IOException e) {
             throw new CommandException(
-                    "cannot export to " + directory + ": " + CommandFiles.describe(e));
+                    "cannot export to " + directory + ": " + FileErrors.describe(e));
         }
     }
 

@@ -3,6 +3,7 @@ package tocsin.server.cli.routingtest;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
+import tocsin.files.internal.FileErrors;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Peers;
 import tocsin.oncall.internal.Heartbeats;
@@ -18,7 +19,6 @@ import tocsin.oncall.internal.ScheduleProblem;
 import tocsin.replica.LoneReplication;
 import tocsin.rules.unittest.RuleTestFile.Test;
 import tocsin.server.calendar.CalendarReader;
-import tocsin.server.cli.command.ConfigFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ final class SimulatedOnCall {
             rosters.useEvents(name, content.events());
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    "input_calendars: " + file + ": " + ConfigFiles.reason(e), e);
+                    "input_calendars: " + file + ": " + FileErrors.reason(e), e);
         }
     }
 

@@ -4,8 +4,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.kubernetes.ObjectDirectory;
 import tocsin.server.kubernetes.ObjectDirectory.Snapshot;
@@ -43,7 +43,7 @@ final class Convert implements Callable<Integer> {
                                     manifests.run(globals, true), List.of(), List.of(), false, 0));
             return 0;
         } catch (IOException e) {
-            throw new CommandException("cannot write the objects: " + CommandFiles.describe(e));
+            throw new CommandException("cannot write the objects: " + FileErrors.describe(e));
         }
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
@@ -69,9 +70,9 @@ final class Manifests implements References {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new CommandException(CommandFiles.describe(e));
+            throw new CommandException(FileErrors.describe(e));
         } catch (UncheckedIOException e) {
-            throw new CommandException(CommandFiles.describe(Objects.requireNonNull(e.getCause())));
+            throw new CommandException(FileErrors.describe(Objects.requireNonNull(e.getCause())));
         }
     }
 

@@ -1,6 +1,6 @@
 package tocsin.server.cli.kubernetes;
 
-import tocsin.server.cli.command.CommandFiles;
+import tocsin.files.internal.FileErrors;
 import tocsin.server.cli.kubernetes.Listing.Selection;
 import tocsin.server.kubernetes.ObjectDirectory;
 import tocsin.server.kubernetes.ObjectDirectory.Snapshot;
@@ -55,7 +55,7 @@ final class Mirror implements AutoCloseable {
         try {
             written = directory.snapshot().orElse(Snapshot.NONE);
         } catch (IOException e) {
-            log.println("Replacing the objects: " + CommandFiles.describe(e));
+            log.println("Replacing the objects: " + FileErrors.describe(e));
         }
     }
 
@@ -90,7 +90,7 @@ final class Mirror implements AutoCloseable {
                 kept.get().keep(verdict.accepted());
             }
         } catch (IOException e) {
-            String error = CommandFiles.describe(e);
+            String error = FileErrors.describe(e);
             if (!error.equals(lastFileError)) {
                 log.println("Using " + directory.path() + " failed: " + error);
             }
