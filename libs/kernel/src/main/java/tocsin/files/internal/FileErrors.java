@@ -23,10 +23,10 @@ public final class FileErrors {
         };
     }
 
-    /// The path, if the failure has one, and the cause.
+    /// The paths, if the failure has any, and the cause.
     public static String describe(IOException e) {
-        return e instanceof FileSystemException failed
-                ? failed.getFile() + ": " + reason(e)
-                : reason(e);
+        return e instanceof FileSystemException failed && failed.getReason() == null
+                ? e.getMessage() + ": " + reason(e)
+                : String.valueOf(e.getMessage());
     }
 }

@@ -25,4 +25,12 @@ class FileErrorsTest {
         assertThat(FileErrors.describe(new IOException("Is a directory")))
                 .isEqualTo("Is a directory");
     }
+
+    @Test
+    void theDescriptionOfAMoveHasBothPaths() {
+        assertThat(FileErrors.describe(new AccessDeniedException("a.tmp", "a.zip", null)))
+                .isEqualTo("a.tmp -> a.zip: permission denied");
+        assertThat(FileErrors.describe(new FileSystemException("a.tmp", "a.zip", "Is a directory")))
+                .isEqualTo("a.tmp -> a.zip: Is a directory");
+    }
 }
