@@ -31,20 +31,11 @@ class ClusterDemoTest {
     @Timeout(180)
     void threeMembersShareAlertsAndNotebooks(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("demo.log");
-        Process demo =
-                new ProcessBuilder(MainProcess.command("demo", "--cluster"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process demo = start(log, "demo", "--cluster");
         try (client) {
             await(() -> Files.readString(log), "notified pager");
             await(() -> Files.readString(log), "-phone: ");
-            List<String> members =
-                    Pattern.compile("console +(http\\S+)")
-                            .matcher(Files.readString(log))
-                            .results()
-                            .map(found -> found.group(1))
-                            .toList();
+            List<String> members = consoles(log);
             assertThat(members).hasSize(3);
             String notebook = "notebooks/" + new UUID(0, 1);
             var save =
@@ -72,11 +63,7 @@ class ClusterDemoTest {
     @Timeout(180)
     void twoTeamsAreNotifiedThroughTheirOwnRoutes(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("demo.log");
-        Process demo =
-                new ProcessBuilder(MainProcess.command("demo", "--teams"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process demo = start(log, "demo", "--teams");
         try {
             await(() -> Files.readString(log), "notified shop/shop-routes/pager");
             await(() -> Files.readString(log), "notified data/data-routes/chat");
@@ -91,11 +78,7 @@ class ClusterDemoTest {
     @Timeout(180)
     void oneMemberHasTheAlertOfTheReadmeAndNoneIsLate(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("demo.log");
-        Process demo =
-                new ProcessBuilder(MainProcess.command("demo"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process demo = start(log, "demo");
         try (client) {
             await(() -> Files.readString(log), "notified pager: DiskFull");
             String api = api(log);
@@ -116,13 +99,7 @@ class ClusterDemoTest {
     @Timeout(180)
     void logsAsItsFlagsSayAndStopsWithoutWarnings(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("demo.log");
-        Process demo =
-                new ProcessBuilder(
-                                MainProcess.command(
-                                        "demo", "--log.level=info", "--log.format=json"))
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        Process demo = start(log, "demo", "--log.level=info", "--log.format=json");
         try (client) {
             await(() -> Files.readString(log), "Press Ctrl-C");
             String inbox = api(log) + "inbox";
@@ -139,14 +116,23 @@ class ClusterDemoTest {
         }
     }
 
-    private static String api(Path log) throws IOException {
+    private static Process start(Path log, String... arguments) throws IOException {
+        return new ProcessBuilder(MainProcess.command(arguments))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+    }
+
+    private static List<String> consoles(Path log) throws IOException {
         return Pattern.compile("console +(http\\S+)")
-                        .matcher(Files.readString(log))
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1)
-                + "api/tocsin/v1/";
+                .matcher(Files.readString(log))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static String api(Path log) throws IOException {
+        return consoles(log).getFirst() + "api/tocsin/v1/";
     }
 
     private String get(String url) throws Exception {
