@@ -51,25 +51,14 @@ final class RejoinTest {
     @ValueSource(longs = {14, 28, 48})
     void itNeitherEndsNorUninhibitsAnIncident(long seed) {
         var random = new SplittableRandom(seed);
-        cluster = new SimCluster(random.split(), 3);
-        cluster.network.noticeUnevenly(Duration.ofSeconds(1));
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, "{}", RULES);
-        cluster.setup.lookback = Duration.ofSeconds(30);
-        cluster.setup.peerTimeout = Duration.ofSeconds(1);
-        cluster.setup.notifiers = Judge.Received.into(received, cluster);
-        cluster.startAll();
+        startCluster(random);
         Instant start = cluster.time.now().plusSeconds(20);
         scrape(start, random);
 
         String victim = cluster.names().get(random.nextInt(3));
         Instant cut = start.plusMillis(random.nextLong(6_000, 20_000));
         Instant healed = cut.plusSeconds(random.nextInt(50, 64));
-        cluster.at(
-                cut,
-                () -> {
-                    cluster.isolate(victim);
-                    cluster.outOfService.add(victim);
-                });
+        cluster.at(cut, () -> cutOff(victim));
         cluster.at(healed, cluster::heal);
         // A load balancer may notice before or after the members do.
         cluster.at(healed.plusMillis(random.nextLong(4_000)), cluster.outOfService::clear);
@@ -106,6 +95,60 @@ final class RejoinTest {
     static LongStream manySeedsPass() {
         long first = Long.getLong("tocsin.seed", 0);
         return LongStream.range(first, first + Long.getLong("tocsin.member.seeds", 200));
+    }
+
+    /// The group's owner is cut off while a backlog arrives, and pages on an old value. Its peers
+    /// then notify and resolve the real incident. The next one begins around the owner's return.
+    @ParameterizedTest
+    @ValueSource(ints = {38, 40, 42})
+    void anExtraPageThatTheOtherSideHasEndedIsNotTheStartOfTheNextIncident(int nextStep) {
+        var random = new SplittableRandom(nextStep);
+        startCluster(random);
+        Instant start = cluster.time.now().plusSeconds(20);
+        var sender = new SimSender(cluster, random.split());
+        for (int step = -5; step < STEPS; step++) {
+            Instant at = start.plus(STEP.multipliedBy(step));
+            boolean down = (step >= 6 && step < 10) || (step >= nextStep && step < nextStep + 6);
+            sender.send(at.plusMillis(500), List.of(SiteOutages.sample("host_down", 0, at, down)));
+        }
+        sender.stall(start.plusSeconds(8), start.plusSeconds(33));
+        new SimSender(cluster, random.split())
+                .send(
+                        start.plusSeconds(30),
+                        List.of(SiteOutages.sample("host_down", 0, start.plusSeconds(18), true)));
+        cluster.at(start.plusMillis(32_400), () -> cutOff("c"));
+        cluster.at(start.plusSeconds(80), cluster::heal);
+        cluster.at(start.plusSeconds(82), cluster.outOfService::clear);
+        cluster.time.advance(Duration.ofSeconds(150));
+
+        long next = STEP.multipliedBy(nextStep + 1L).toSeconds();
+        assertThat(received)
+                .map(RejoinTest::alertOf)
+                .filteredOn(alert -> alert.labels().get("alertname").equals("HostDown"))
+                .map(alert ->
+                        (alert.end().isEmpty() ? "firing " : "resolved ")
+                                + Duration.between(start, alert.start()).toSeconds())
+                .containsExactly(
+                        "firing 32",
+                        "firing 14",
+                        "resolved 14",
+                        "firing " + next,
+                        "resolved " + next);
+    }
+
+    private void cutOff(String member) {
+        cluster.isolate(member);
+        cluster.outOfService.add(member);
+    }
+
+    private void startCluster(SplittableRandom random) {
+        cluster = new SimCluster(random.split(), 3);
+        cluster.network.noticeUnevenly(Duration.ofSeconds(1));
+        cluster.setup.configuration = SimSetup.configuration(ROUTES, "{}", RULES);
+        cluster.setup.lookback = Duration.ofSeconds(30);
+        cluster.setup.peerTimeout = Duration.ofSeconds(1);
+        cluster.setup.notifiers = Judge.Received.into(received, cluster);
+        cluster.startAll();
     }
 
     private void scrape(Instant start, SplittableRandom random) {

@@ -22,7 +22,7 @@ final class SiteOutages {
                 sample("host_down", site, at, phase >= 2 && phase < OUTAGE - 2));
     }
 
-    private static Sample sample(String metric, int site, Instant at, boolean down) {
+    static Sample sample(String metric, int site, Instant at, boolean down) {
         return new Sample(
                 Labels.of("__name__", metric, "site", "s" + site), at.toEpochMilli(), down ? 1 : 0);
     }

@@ -69,6 +69,11 @@ public record LedgerEntry(
         return status instanceof Closed closed && closed.end().isAfter(id);
     }
 
+    /// Whether both its first message and its last one followed those of another entry.
+    public boolean wasSentAfter(LedgerEntry other) {
+        return openedAt.isAfter(other.openedAt) && updatedAt.isAfter(other.updatedAt);
+    }
+
     public boolean overlaps(Span incident) {
         return start.isBefore(incident.end())
                 && !(status instanceof Closed closed && !incident.start().isBefore(closed.end()));

@@ -139,7 +139,7 @@ final class Sender {
                 fold.state().orElse(null) instanceof AlertState.Firing firing
                         ? Optional.of(firing.firedAt())
                         : Optional.empty();
-        Optional<LedgerEntry> open = closeAllButOne(firedAt.isPresent());
+        Optional<LedgerEntry> open = closeAllButOne(firedAt);
         if (open.isEmpty()) {
             if (!ledger.isEmpty()
                     && (firedAt.isEmpty() || isUnconfirmed(ledger.getLast().updatedAt()))
@@ -166,19 +166,19 @@ final class Sender {
 
     /// Both sides of a partition may have opened an entry, but to the receivers they are one alert.
     /// So the first stays open that no other entry's resolution has ended.
-    private Optional<LedgerEntry> closeAllButOne(boolean fires) {
+    private Optional<LedgerEntry> closeAllButOne(Optional<Instant> firedAt) {
         Optional<LedgerEntry> kept = Optional.empty();
         for (int i = 0; i < ledger.size(); i++) {
             LedgerEntry entry = ledger.get(i);
             if (!entry.isOpen()) {
                 continue;
             }
-            Optional<Instant> end = endedByAnother(entry);
+            Optional<Instant> end = endedByAnother(entry, foldStart(entry).or(() -> firedAt));
             if (kept.isEmpty() && end.isEmpty()) {
                 kept = Optional.of(entry);
             } else {
                 change(
-                        kept.isPresent() || fires ? Kind.NOTHING : Kind.RESOLVED,
+                        kept.isPresent() || firedAt.isPresent() ? Kind.NOTHING : Kind.RESOLVED,
                         entry,
                         new Closed(end.orElse(entry.id()), false));
                 ledger.set(i, messages.getLast().entry());
@@ -187,16 +187,22 @@ final class Sender {
         return kept;
     }
 
-    /// The start of a later incident that was resolved, or the end of one that it began in.
-    private Optional<Instant> endedByAnother(LedgerEntry open) {
+    /// The start of a later incident that was resolved, or the end of one that it began in. An
+    /// earlier incident that was sent after it leaves it no length, unless the fold had it by then.
+    private Optional<Instant> endedByAnother(LedgerEntry open, Optional<Instant> foldStart) {
+        Optional<Instant> end = Optional.empty();
         for (LedgerEntry other : ledger) {
-            if (other.wasResolved()
-                    && other.status() instanceof Closed closed
-                    && closed.end().isAfter(open.id())) {
-                return Optional.of(other.id().isAfter(open.id()) ? other.id() : closed.end());
+            if (other.wasResolved() && other.status() instanceof Closed closed) {
+                if (closed.end().isAfter(open.id())) {
+                    return Optional.of(other.id().isAfter(open.id()) ? other.id() : closed.end());
+                }
+                if (other.wasSentAfter(open)
+                        && foldStart.map(other.updatedAt()::isBefore).orElse(true)) {
+                    end = Optional.of(open.id());
+                }
             }
         }
-        return Optional.empty();
+        return end;
     }
 
     private void open(Instant firedAt) {
@@ -234,7 +240,9 @@ final class Sender {
     }
 
     /// The pipeline needs the real start to judge the missed incidents that the alert inhibits. It
-    /// judges a late alert in memory, so a new owner asks for that again.
+    /// judges a late alert in memory, so a new owner asks for that again. The entry is written
+    /// after an incident that it has overtaken, whose resolution would otherwise seem to have ended
+    /// it.
     private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
         LedgerEntry known = withStart(entry, foldStart);
         Kind kind =
@@ -242,6 +250,7 @@ final class Sender {
                         ? Kind.FOUND_LATE
                         : Kind.OPEN;
         if (known.equals(entry)
+                && messages.isEmpty()
                 && entry.status().equals(status)
                 && entry.updatedAt().plus(LedgerSchema.RENEWAL).isAfter(situation.at())) {
             repeat(kind, entry);

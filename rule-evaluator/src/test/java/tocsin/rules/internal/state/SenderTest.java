@@ -249,6 +249,58 @@ class SenderTest {
                 .endsWith("MISSED 60 Closed");
     }
 
+    /// One side of a partition paged at 40, and the other sent the incident from 10 to 30.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    50 | 90 | NOTHING 40 Closed, FOUND_LATE 90 Open
+                    50 |    | RESOLVED 40 Closed, RESOLVED 40 Closed
+                    50 | 40 | OPEN 40 Open
+                    35 | 90 | OPEN 40 Open
+                    35 |    | OPEN 40 Held
+                    """)
+    void anEarlierIncidentThatWasSentLaterEndsAPageThatTheFoldDidNotHave(
+            long sentAt, Long firedAt, String messages) {
+        var ledger =
+                List.of(
+                        LedgerEntry.of(at(10), new LedgerEntry.Closed(at(30), false), at(sentAt)),
+                        LedgerEntry.of(at(40), new LedgerEntry.Open(), at(40)));
+        Optional<AlertState> state =
+                Optional.ofNullable(firedAt)
+                        .map(time -> new AlertState.Firing(at(time), at(time), Optional.empty()));
+        var fold = new Sender.Fold(state, List.of());
+        var situation = justRejoined(Sender.Occasion.EVALUATION);
+
+        assertThat(Sender.decide(fold, ledger, Sender.Input.SUPERSEDED, situation))
+                .extracting(SenderTest::describe)
+                .containsExactly(messages.split(", "));
+    }
+
+    /// Its resolution was never sent, so a new owner that lacks the alert's state must still hold
+    /// it.
+    @Test
+    void anOvertakenIncidentEndsNoPage() {
+        var firing = new AlertState.Firing(at(40), at(40), Optional.empty());
+        List<LedgerEntry> ledger =
+                Sender.decide(
+                                new Sender.Fold(
+                                        Optional.of(firing), List.of(new Span(at(10), at(30)))),
+                                List.of(LedgerEntry.of(at(40), new LedgerEntry.Open(), at(40))),
+                                Sender.Input.COMPLETE,
+                                at100(Sender.Occasion.REWIND))
+                        .stream()
+                        .map(Sender.Message::entry)
+                        .toList();
+        var withoutState = new Sender.Fold(Optional.empty(), List.of());
+        var situation = justRejoined(Sender.Occasion.EVALUATION);
+
+        assertThat(Sender.decide(withoutState, ledger, Sender.Input.SUPERSEDED, situation))
+                .extracting(SenderTest::describe)
+                .containsExactly("OPEN 40 Held");
+    }
+
     /// The incident ended at 30, and samples are overdue. A member that rejoined was cut off for
     /// 60.
     @ParameterizedTest
