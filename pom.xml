@@ -106,7 +106,14 @@
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- Test tiers are JUnit tags: see CONTRIBUTING.md. -->
-    <extended.tags>peers,release,containers,namespaces,long,browser</extended.tags>
+    <extended.tags>peers,release,containers,namespaces,long,browser,faults</extended.tags>
+    <!-- tools/test runs the extended tests in parts. A module belongs to `server` unless its POM names another part. -->
+    <skip.server>false</skip.server>
+    <skip.simulations>false</skip.simulations>
+    <skip.jepsen>false</skip.jepsen>
+    <skipTests>${skip.server}</skipTests>
+    <!-- What a test prints goes to its report. tools/test shows it if the test fails. -->
+    <test.output.to.file>true</test.output.to.file>
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -291,6 +298,7 @@
           <configuration>
             <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
             </systemPropertyVariables>
@@ -302,6 +310,7 @@
           <configuration>
             <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${test.output.to.file}</redirectTestOutputToFile>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
             </systemPropertyVariables>

@@ -12,6 +12,7 @@
   <artifactId>simulation</artifactId>
 
   <properties>
+    <skipTests>${skip.simulations}</skipTests>
     <test.jit>${simulation.jit}</test.jit>
     <!-- SimThreads schedules virtual threads itself, and abandons those of a crashed member.
          Sampling exemplars would share a lock with a timer thread of the metrics library. -->
@@ -28,14 +29,4 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
-  <profiles>
-    <!-- Simulations have no deadlines, so in CI they get the CPU time that the other tests leave. -->
-    <profile>
-      <id>low-priority</id>
-      <activation><property><name>env.TOCSIN_CI_JDK</name></property></activation>
-      <properties>
-        <jvm>${maven.multiModuleProjectDirectory}/.ci/low-priority/bin/java</jvm>
-      </properties>
-    </profile>
-  </profiles>
 </project>
