@@ -13,5 +13,6 @@
 
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

@@ -3,12 +3,14 @@ package tocsin.testkit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 
 /// Waits for what another thread or process does. Code that runs on an event loop needs no waiting:
 /// test it in virtual time, with [SimLoop].
 ///
 /// A failed assertion or an [IOException] means "not yet". Any other exception ends the wait at
-/// once, as when the awaited process has exited.
+/// once, as when the awaited process has exited. At the deadline, the error has a
+/// [TimeoutException] as its cause, which marks it as a missed deadline.
 public final class Await {
     /// Long enough for a busy machine. It limits a test that fails, and asserts no speed.
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -65,7 +67,8 @@ public final class Await {
                 return attempt.call();
             } catch (AssertionError | IOException e) {
                 if (System.nanoTime() - deadline >= 0) {
-                    throw new AssertionError("after " + timeout + ": " + e.getMessage(), e);
+                    Throwable missed = new TimeoutException().initCause(e);
+                    throw new AssertionError("after " + timeout + ": " + e.getMessage(), missed);
                 }
             } catch (InterruptedException e) {
                 throw interrupted(e);

@@ -89,17 +89,15 @@ public final class Member implements AutoCloseable {
         daemon().start();
     }
 
-    /// Waits until it is ready.
+    /// Waits until it is ready. A member that exits is a failure, and not a missed deadline.
     public void awaitReady(Duration deadline) {
         Waiting.until(
                 name() + " is ready",
                 deadline,
-                () -> {
-                    if (!daemon().isAlive()) {
-                        throw new AssertionError(name() + " has ended:\n" + daemon().tail());
-                    }
-                    return Http.get(uri("/-/ready")).status() == 200;
-                });
+                () -> !daemon().isAlive() || Http.get(uri("/-/ready")).status() == 200);
+        if (!daemon().isAlive()) {
+            throw new AssertionError(name() + " has ended:\n" + daemon().tail());
+        }
     }
 
     /// The number of members it sees, itself included.

@@ -2,6 +2,7 @@ package tocsin.jepsen.process;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 
 /// Waits for named conditions, with a deadline.
 public final class Waiting {
@@ -10,7 +11,8 @@ public final class Waiting {
     private Waiting() {}
 
     /// Retries until `condition` holds. Exceptions and failed assertions count as false, and the
-    /// last one is reported at the deadline.
+    /// last one is reported at the deadline, behind a [TimeoutException] that marks the error as a
+    /// missed deadline.
     public static void until(String what, Duration deadline, Callable<Boolean> condition) {
         long end = System.nanoTime() + deadline.toNanos();
         Throwable last = null;
@@ -25,7 +27,8 @@ public final class Waiting {
             }
             pause(PAUSE);
         }
-        throw new AssertionError("after " + deadline + " still not: " + what, last);
+        Throwable missed = new TimeoutException().initCause(last);
+        throw new AssertionError("after " + deadline + " still not: " + what, missed);
     }
 
     /// Sleeps, for tests that expect nothing to happen.
