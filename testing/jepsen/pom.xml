@@ -11,11 +11,16 @@
   </parent>
   <artifactId>jepsen</artifactId>
 
+  <properties>
+    <skipTests>${skip.jepsen}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><scope>test</scope>
       <exclusions>
@@ -33,7 +38,7 @@
 
   <build>
     <plugins>
-      <!-- Real processes, started by the launcher. These tests mostly wait, so four classes run at a time. -->
+      <!-- Real processes, started by the launcher. These tests mostly wait, so they run side by side as far as @Jvms admits them. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -42,10 +47,9 @@
             <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>4</junit.jupiter.execution.parallel.config.fixed.parallelism>
-            <!-- Otherwise the pool starts another class whenever one waits, and their members starve. -->
-            <junit.jupiter.execution.parallel.config.fixed.max-pool-size>4</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-            <!-- Long tests start first. The fault tests run alone, after the others. -->
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>8</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.max-pool-size>8</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+            <!-- Long tests start first. -->
             <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
           </systemPropertyVariables>
           <environmentVariables>

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Http;
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
 
 /// One of two members has a full disk.
 @Tag("namespaces")
+@Jvms(2)
 final class FullDiskIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

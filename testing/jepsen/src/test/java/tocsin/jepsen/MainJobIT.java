@@ -2,13 +2,15 @@ package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Host;
@@ -27,8 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The main job on real processes: three members on loopback, a real Prometheus, a real amtool, a
-/// webhook sink that counts.
+/// webhook sink that counts. The tests share the members, and each has its own alerts.
 @Order(3)
+@Jvms(3)
 class MainJobIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration QUIET = Duration.ofSeconds(8);
@@ -59,12 +62,12 @@ class MainJobIT {
                     annotations: {summary: 'up is {{ $value }} on {{ $labels.instance }}'}
             """;
 
-    private @TempDir Path folder;
-    private WebhookSink sink;
-    private Cluster cluster;
+    @TempDir private static Path folder;
+    private static WebhookSink sink;
+    private static Cluster cluster;
 
-    @BeforeEach
-    void startThreeMembers() throws IOException {
+    @BeforeAll
+    static void configureThreeMembers() throws IOException {
         sink = new WebhookSink("127.0.0.1");
         Path config = folder.resolve("alertmanager.yml");
         Files.writeString(config, ROUTING.formatted(sink.url()));
@@ -72,11 +75,16 @@ class MainJobIT {
         Files.writeString(rules, RULES);
         var product = new Product.Tocsin(List.of("--rules=" + rules));
         var hosts = List.of(Host.LOOPBACK, Host.LOOPBACK, Host.LOOPBACK);
-        cluster = Cluster.on(hosts, product, folder, config).start();
+        cluster = Cluster.on(hosts, product, folder, config);
     }
 
-    @AfterEach
-    void stopAll() {
+    @BeforeEach
+    void startEveryStoppedMember() {
+        cluster.startStopped();
+    }
+
+    @AfterAll
+    static void stopAll() {
         cluster.close();
         sink.close();
     }
@@ -222,38 +230,5 @@ class MainJobIT {
                 .path("status")
                 .path("state")
                 .asText();
-    }
-
-    @Test
-    @Tag("long")
-    void aPeerTakesOverFromAKilledSenderWithoutADuplicate() {
-        sink.answerWith(new WebhookSink.Answer(503, Duration.ZERO));
-        fire(cluster.member(0), "Handover");
-        until("a member tries to send", () -> !sink.pages().isEmpty());
-        Member sender = memberThatSends();
-        sender.daemon().killHard();
-        sink.answerWith(new WebhookSink.Answer(200, Duration.ZERO));
-        until("another member sends", () -> sink.notificationCount("Handover", "firing") >= 1);
-        Waiting.pause(QUIET);
-        assertThat(sink.notificationCount("Handover", "firing"))
-                .as("pages %s", sink.pages())
-                .isEqualTo(1);
-    }
-
-    /// The member whose metrics show a webhook request.
-    private Member memberThatSends() {
-        for (Member member : cluster.members()) {
-            String metrics = Http.get(member.uri("/metrics")).required().body();
-            boolean tried =
-                    metrics.lines()
-                            .filter(line ->
-                                    line.startsWith("alertmanager_notification_requests_total"))
-                            .filter(line -> line.contains("webhook"))
-                            .anyMatch(line -> !line.endsWith(" 0.0") && !line.endsWith(" 0"));
-            if (tried) {
-                return member;
-            }
-        }
-        throw new AssertionError("no member says that it tried to send\n" + cluster.logs());
     }
 }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.fault.Fault;
 import tocsin.jepsen.process.Namespaces;
 import tocsin.jepsen.process.Product;
@@ -19,6 +20,8 @@ import java.util.List;
 /// Plain processes in network namespaces, under short, fixed fault schedules.
 @Tag("namespaces")
 @Isolated(FaultRun.ALONE)
+@Tag("faults")
+@Jvms(3)
 final class NamespacesIT {
     /// The schedule has all four faults, some in pairs.
     @Test

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.beside.SingleMember;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Reloads repeatedly while alerts arrive. No page is repeated or lost, and a rerouted alert
 /// reaches its new receiver.
 @Tag("long")
+@Jvms(1)
 class ReloadIT {
     private static final int STEADY = 100;
     private static final int RELOADS = 12;

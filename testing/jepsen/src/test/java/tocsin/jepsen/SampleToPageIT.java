@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Http;
@@ -24,6 +25,7 @@ import java.util.List;
 
 /// The one real process of the quick tests: the launcher starts the packaged jars, and a sample
 /// becomes a page. [MainJobIT] has three members and a real Prometheus.
+@Jvms(1)
 class SampleToPageIT {
     private static final String ROUTING =
             """

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Http;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 /// Configures a secret in every field that takes one, with providers that echo their requests. No
 /// response, metric, log line or reload error may contain a secret.
 @Tag("long")
+@Jvms(1)
 class SecretsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String ALERT =

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Launcher;
 
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
 /// and expects their output. They keep their ports, so they run one at a time.
 @Order(Integer.MAX_VALUE - 1)
 @Execution(ExecutionMode.SAME_THREAD)
+@Jvms(3)
 final class TutorialsIT {
     private static final Path DOCS = Path.of(System.getProperty("tocsin.root"), "docs/tutorials");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");

@@ -113,6 +113,12 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
+    /// Starts the members that do not run, and waits until each is ready and sees all others.
+    public void startStopped() {
+        members.stream().filter(member -> !member.daemon().isAlive()).forEach(Member::start);
+        awaitWhole();
+    }
+
     /// Adds the members that stand by.
     public void grow() {
         all.stream().filter(member -> !member.daemon().isAlive()).forEach(Member::start);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 /// With the same rules and `alerting` section, two members send exactly what one Prometheus sends,
 /// except for timestamps.
 @Tag("peers")
+@Jvms(2)
 class AlertmanagersBesideIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RESEND = Duration.ofSeconds(5);

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.List;
 /// Compares API responses with Alertmanager's, except for ids, times and messages that changed
 /// after Debian's version.
 @Tag("peers")
+@Jvms(1)
 class ApiBesideIT {
     private static final String CONFIG =
             """

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -24,6 +25,7 @@ import java.util.List;
 /// `check rules --url` gives the same findings against a real Prometheus and against a member that
 /// it writes to.
 @Tag("peers")
+@Jvms(2)
 final class CheckRulesIT {
     private static final String ROUTING =
             """

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 /// Compares `config.original` with Alertmanager's, line by line. Tocsin may add only fields that
 /// are newer than Debian's version.
 @Tag("peers")
+@Jvms(1)
 class ConfigDumpBesideIT {
     /// Fields that are newer than Debian's Alertmanager 0.25.
     private static final String NEWER =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 /// Confirms the expected verdicts of the configuration corpus with `amtool check-config`.
 @Tag("peers")
+@Jvms(1)
 class ConfigVerdictsBesideIT {
     @Test
     void amtoolAgreesWithEachFileName() throws IOException {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
@@ -17,6 +18,7 @@ import java.util.List;
 
 /// Runs explain, history, noise and replay as real commands against a real member.
 @Tag("long")
+@Jvms(2)
 class ExplainIT {
     private static final String CONFIG =
             """

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -42,6 +43,7 @@ import java.util.zip.GZIPInputStream;
 /// Sends the requests of Grafana's Prometheus data source to Prometheus and Tocsin, and compares
 /// the responses.
 @Tag("peers")
+@Jvms(1)
 class GrafanaBesideIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String FORM = "application/x-www-form-urlencoded";

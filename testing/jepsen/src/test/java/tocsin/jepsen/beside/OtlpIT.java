@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
@@ -32,6 +33,7 @@ import java.util.zip.GZIPOutputStream;
 
 /// Posts OpenTelemetry metrics to a real member, and checks queries and partial success responses.
 @Tag("long")
+@Jvms(1)
 class OtlpIT {
     private static final long NOW = System.currentTimeMillis();
     private static final String PATH = "/api/v1/otlp/v1/metrics";

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
 
@@ -19,6 +20,7 @@ import java.util.List;
 /// Compares provider requests with Alertmanager's, for every integration of Debian's version. It
 /// covers default and full settings, and firing, partly resolved and resolved groups.
 @Tag("peers")
+@Jvms(1)
 class PayloadsBesideIT {
     /// Fields that are newer than Debian's Alertmanager.
     private static final String NEWER =

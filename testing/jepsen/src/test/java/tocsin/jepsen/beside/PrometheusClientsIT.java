@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
@@ -38,6 +39,7 @@ import java.util.Optional;
 
 /// Real clients use the Prometheus protocols of a two-member cluster.
 @Tag("peers")
+@Jvms(2)
 final class PrometheusClientsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Host HOST =

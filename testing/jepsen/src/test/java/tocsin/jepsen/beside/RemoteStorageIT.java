@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Host;
@@ -38,6 +39,7 @@ import java.util.stream.IntStream;
 
 /// Rules over real remote storages.
 @Tag("peers")
+@Jvms(3)
 final class RemoteStorageIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int GROUPS = 24;

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 /// Prometheus and an empty Tocsin start on the same blocks, and must restore the same `for` timers
 /// from `ALERTS_FOR_STATE`.
 @Tag("peers")
+@Jvms(1)
 class RestorationBesideIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration OUTAGE = Duration.ofMinutes(10);

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
@@ -24,6 +25,7 @@ import java.util.List;
 
 /// One member starts and stops using another as its remote storage, by reloads.
 @Tag("long")
+@Jvms(2)
 class StoragesReloadIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String QUIET = "self_scrape: {interval: 0s}\n";

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Launcher;
 import tocsin.server.cli.Cli;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 /// It omits known differences from amtool 0.25: API errors, errors in files, UTF-8 matchers and a
 /// missing URL.
 @Tag("peers")
+@Jvms(2)
 class SubcommandsBesideIT {
     private static final String CONFIG =
             """

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
 
@@ -29,6 +30,7 @@ import java.util.stream.LongStream;
 ///
 /// `-Dtimelines=N` runs more seeds, and `-Dtimelines.seed=S` sets the first.
 @Tag("peers")
+@Jvms(1)
 class TimelinesBesideIT {
     private static final int FIRING_SECONDS = 9;
     private static final int ENDING_SECONDS = 7;

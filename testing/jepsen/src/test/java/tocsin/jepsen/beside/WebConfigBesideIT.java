@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
@@ -20,6 +21,7 @@ import java.util.List;
 /// With the same `--web.config.file`, Tocsin and Alertmanager accept and reject the same requests,
 /// with the same responses.
 @Tag("peers")
+@Jvms(1)
 class WebConfigBesideIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import tocsin.jepsen.FaultRun;
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.fault.Fault;
 import tocsin.jepsen.process.Product;
 
@@ -17,6 +18,8 @@ import java.util.List;
 /// Members that run from the container image. `NamespacesIT` has more kinds of faults.
 @Tag("containers")
 @Isolated(FaultRun.ALONE)
+@Tag("faults")
+@Jvms(3)
 final class ContainersIT {
     /// The schedule has one partition and then one kill.
     @Test

@@ -12,6 +12,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
 
@@ -25,6 +26,7 @@ import java.time.Duration;
 /// paths and user, and a read-only root. See `deploy/README.md`.
 @Tag("containers")
 @Order(2)
+@Jvms(2)
 class OperatorContractIT {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONFIG = "/etc/alertmanager/config_out/alertmanager.env.yaml";

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 
 /// Renders the chart with the real `helm`, which is newer than the library of the quick tests.
 @Tag("peers")
+@Jvms(0)
 class ChartHelmIT {
     @ParameterizedTest
     @ValueSource(

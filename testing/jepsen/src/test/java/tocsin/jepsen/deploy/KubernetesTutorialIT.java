@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 /// Follows the Kubernetes tutorial without Kubernetes: the containers of one pod of the chart run
 /// as processes, against a mock API. `deploy/trial/run teams` follows it on a real cluster.
 @Tag("long")
+@Jvms(3)
 final class KubernetesTutorialIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 
 /// Runs the rules and the dashboard of `deploy/monitoring` against a member's own metrics.
 @Tag("peers")
+@Jvms(3)
 class MonitoringIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Path FILES = ROOT.resolve("deploy/monitoring");

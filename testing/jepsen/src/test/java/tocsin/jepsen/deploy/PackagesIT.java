@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -25,6 +26,7 @@ import java.util.List;
 /// Packages the current jars, installs them in a sandbox without the checkout, a JDK or Maven, and
 /// runs them as an ordinary user.
 @Tag("namespaces")
+@Jvms(2)
 class PackagesIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Commands.Outcome;
 
@@ -15,6 +16,7 @@ import java.util.List;
 
 /// Runs the scripts that find or install the JDK and Maven, with a folder as their mirror.
 @Tag("release")
+@Jvms(1)
 class ToolchainIT {
     private static final String USE_MAVEN = ". tools/toolchain.sh; mvn --version";
 

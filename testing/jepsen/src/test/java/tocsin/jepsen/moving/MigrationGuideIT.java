@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -21,6 +22,7 @@ import java.util.List;
 /// Its file and commands are used as they are printed, except for their addresses and directories.
 @Tag("peers")
 @Tag("long")
+@Jvms(2)
 final class MigrationGuideIT {
     private static final String SILENCE =
             """

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Prometheus;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// are printed, except for their addresses.
 @Tag("peers")
 @Tag("long")
+@Jvms(2)
 final class MovingRulesIT {
     private static final String DISKS =
             "- {name: disks, rules: [{alert: DiskFull, expr: disk_used > 0.9}]}\n";

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Prometheus;
 import tocsin.jepsen.process.Waiting;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 /// Three real Prometheus servers write to a member that runs their rule file for each source.
 /// Shadow mode finds no difference, and then the member sends the union of their alerts.
 @Tag("peers")
+@Jvms(2)
 final class PerSourceIT {
     private static final String RULES =
             """

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.check.Verdict;
 
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.util.List;
 @Tag("peers")
 @Tag("namespaces")
 @Isolated("The oracle must get each sample in time, and pages have deadlines")
+@Tag("faults")
+@Jvms(3)
 final class OracleIT {
     @Test
     void notificationsAndRuleResultsAreThoseOfPrometheus(

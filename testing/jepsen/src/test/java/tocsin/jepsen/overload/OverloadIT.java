@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.check.Verdict;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 @Tag("long")
+@Jvms(3)
 final class OverloadIT {
     /// The tolerance is generous because CI machines are shared; `tocsin jepsen overload` checks
     /// the real one.

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
@@ -35,6 +36,7 @@ import java.util.stream.IntStream;
 /// Prometheus sends it alerts and samples through one. The proxy's CA is known only from
 /// `SSL_CERT_FILE`.
 @Tag("peers")
+@Jvms(2)
 final class ReverseProxyIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Answer SLOW = new Answer(200, Duration.ofMillis(50));

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Host;
@@ -50,6 +51,7 @@ import java.util.stream.IntStream;
 /// Each step of the clock also plants an outage, which members remember for 60 days. So the map
 /// `uptime` is judged in the same way, with one planted entry for each member and step.
 @Tag("soak")
+@Jvms(3)
 final class WeekIT {
     private static final int DAYS = Integer.getInteger("tocsin.soak.days", 10);
     private static final int STEP_HOURS = 3;
