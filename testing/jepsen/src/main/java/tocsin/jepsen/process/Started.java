@@ -9,8 +9,9 @@ import java.util.Optional;
 /// Records each running child process in a file, so that `.ci/leaks` can end exactly those that
 /// outlive the harness.
 final class Started {
+    /// Not in a shared folder, where another user could name a process for root to end.
     private static final Path FOLDER =
-            Path.of("/tmp", "tocsin-harness-" + System.getProperty("user.name"));
+            Path.of(System.getProperty("user.home"), ".cache", "tocsin", "harness");
 
     private Started() {}
 
