@@ -12,4 +12,4 @@ jobs:
   soak:
     uses: ./.github/workflows/ci.yml
     with:
-      tier: soak
+      jobs: '["soak-members", "soak-simulations"]'
