@@ -79,9 +79,15 @@ final class FixtureProcess {
 
     /// Runs a subcommand of the same program against the server.
     void run(String... arguments) throws Exception {
+        var line = new ArrayList<>(List.of(arguments));
+        line.add("--alertmanager.url=" + url());
+        runOffline(line.toArray(String[]::new));
+    }
+
+    /// Runs a subcommand that needs no server.
+    void runOffline(String... arguments) throws Exception {
         var line = new ArrayList<>(List.of(command.getFirst()));
         line.addAll(List.of(arguments));
-        line.add("--alertmanager.url=" + url());
         if (launch(line).waitFor() != 0) {
             throw new IllegalStateException(line + " failed");
         }
@@ -251,7 +257,7 @@ final class FixtureProcess {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url() + path));
+        return HttpRequest.newBuilder(URI.create(url() + path)).timeout(Duration.ofMinutes(1));
     }
 
     private String send(HttpRequest.Builder request) throws Exception {
