@@ -39,7 +39,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_4_0,
         BACKUP_0_4_0,
         DIRECTORY_0_5_0,
-        BACKUP_0_5_0
+        BACKUP_0_5_0,
+        DIRECTORY_0_6_0,
+        BACKUP_0_6_0
     }
 
     /// What they left with [BacklogFixtureGenerator].
@@ -49,7 +51,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_4_0,
         BACKUP_0_4_0,
         DIRECTORY_0_5_0,
-        BACKUP_0_5_0
+        BACKUP_0_5_0,
+        DIRECTORY_0_6_0,
+        BACKUP_0_6_0
     }
 
     /// The two forms in which each recording is kept.
@@ -74,6 +78,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_4_0 -> restore("0.4.0-backlog", into);
             case DIRECTORY_0_5_0 -> unzip("data-0.5.0-backlog.zip", into);
             case BACKUP_0_5_0 -> restore("0.5.0-backlog", into);
+            case DIRECTORY_0_6_0 -> unzip("data-0.6.0-backlog.zip", into);
+            case BACKUP_0_6_0 -> restore("0.6.0-backlog", into);
         };
     }
 
@@ -88,6 +94,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_4_0 -> restore("0.4.0", into);
             case DIRECTORY_0_5_0 -> unzip("data-0.5.0.zip", into);
             case BACKUP_0_5_0 -> restore("0.5.0", into);
+            case DIRECTORY_0_6_0 -> unzip("data-0.6.0.zip", into);
+            case BACKUP_0_6_0 -> restore("0.6.0", into);
         };
     }
 

@@ -10,7 +10,9 @@ enum Recording {
     DIRECTORY_0_4_0("0.4.0", Form.DIRECTORY),
     BACKUP_0_4_0("0.4.0", Form.BACKUP),
     DIRECTORY_0_5_0("0.5.0", Form.DIRECTORY),
-    BACKUP_0_5_0("0.5.0", Form.BACKUP);
+    BACKUP_0_5_0("0.5.0", Form.BACKUP),
+    DIRECTORY_0_6_0("0.6.0", Form.DIRECTORY),
+    BACKUP_0_6_0("0.6.0", Form.BACKUP);
 
     private final String release;
     private final Form form;
@@ -25,12 +27,17 @@ enum Recording {
         return DataFixture.extract(release + suffix, form, into);
     }
 
+    boolean isBackup() {
+        return form == Form.BACKUP;
+    }
+
     /// Chooses an expected value that differs between releases. Generators run in real time, so
     /// each run has its own IDs, and its times vary by seconds.
-    <T> T byRelease(T of040, T of050) {
+    <T> T byRelease(T of040, T of050, T of060) {
         return switch (this) {
             case DIRECTORY_0_4_0, BACKUP_0_4_0 -> of040;
             case DIRECTORY_0_5_0, BACKUP_0_5_0 -> of050;
+            case DIRECTORY_0_6_0, BACKUP_0_6_0 -> of060;
         };
     }
 }

@@ -56,7 +56,13 @@ final class ReleasedBacklogTest {
     void theFixtureHasAHeldAlertAndANotifiedIncident() throws IOException {
         switch (source) {
             case DIRECTORY_0_3_0, BACKUP_0_3_0 -> assertTimelines();
-            case DIRECTORY_0_4_0, BACKUP_0_4_0, DIRECTORY_0_5_0, BACKUP_0_5_0 -> assertLedger();
+            case DIRECTORY_0_4_0,
+                    BACKUP_0_4_0,
+                    DIRECTORY_0_5_0,
+                    BACKUP_0_5_0,
+                    DIRECTORY_0_6_0,
+                    BACKUP_0_6_0 ->
+                    assertLedger();
         }
     }
 

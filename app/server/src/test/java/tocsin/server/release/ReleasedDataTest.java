@@ -118,6 +118,9 @@ final class ReleasedDataTest {
     /// [ReleasedMailTest] has its entries.
     private static final List<String> MAPS_OF_0_5_0 = List.of("deferred-recipients");
 
+    /// [ReleasedRecoveryTest] has its entries.
+    private static final List<String> MAPS_OF_0_6_0 = List.of("uptime");
+
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
     private final Set<String> openedMaps = new HashSet<>();
@@ -166,6 +169,9 @@ final class ReleasedDataTest {
                     Stream.concat(MAPS_OF_0_3_0.stream(), MAPS_OF_0_4_0.stream());
             case DIRECTORY_0_5_0, BACKUP_0_5_0 ->
                     Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0).flatMap(List::stream);
+            case DIRECTORY_0_6_0, BACKUP_0_6_0 ->
+                    Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0, MAPS_OF_0_6_0)
+                            .flatMap(List::stream);
         };
     }
 

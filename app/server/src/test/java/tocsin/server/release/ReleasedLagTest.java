@@ -121,7 +121,7 @@ final class ReleasedLagTest {
                         lag -> fixture.second(lag.updatedAt()))
                 .containsExactly(
                         tuple(Optional.of(10), 45),
-                        tuple(Optional.empty(), recording.byRelease(110, 111)));
+                        tuple(Optional.empty(), recording.byRelease(110, 111, 110)));
     }
 
     @Test
@@ -136,7 +136,9 @@ final class ReleasedLagTest {
                         tuple(
                                 Labels.of("alertname", "SecondSource"),
                                 recording.byRelease(
-                                        List.of("0 to 116", "114 to 116"), List.of("0 to 116"))));
+                                        List.of("0 to 116", "114 to 116"),
+                                        List.of("0 to 116"),
+                                        List.of("0 to 116"))));
     }
 
     @Test
@@ -160,7 +162,10 @@ final class ReleasedLagTest {
                 .extracting(
                         each -> fixture.span(each.startsAt(), each.until()),
                         ExemptionSchema.Exemption::routes)
-                .containsExactly(tuple("20 to 174", List.of("{}/{alertname=\"Exempt\"}/0")));
+                .containsExactly(
+                        tuple(
+                                "20 to " + recording.byRelease(174, 174, 176),
+                                List.of("{}/{alertname=\"Exempt\"}/0")));
     }
 
     /// A copied or restored directory gets a new name.

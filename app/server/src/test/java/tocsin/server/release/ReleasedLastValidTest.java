@@ -15,6 +15,9 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.TestMember;
@@ -28,18 +31,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// The copy that 0.5.0 made with `--config.keep-last-valid` starts a member whose files are
+/// The copy that a release made with `--config.keep-last-valid` starts a member whose files are
 /// invalid.
+@ParameterizedClass
+@ValueSource(strings = {"0.5.0-last-valid", "0.6.0-last-valid"})
 final class ReleasedLastValidTest {
-    private static final String RECORDING = "0.5.0-last-valid";
     private static final List<String> COPIES =
             List.of("last-valid-config/files.json", "last-valid-config/web.json");
 
+    @Parameter private String recording;
     @TempDir private Path folder;
 
     @Test
     void theDirectoryHasACopyOfEveryFile() throws IOException {
-        DataFixture fixture = DataFixture.extract(RECORDING, Form.DIRECTORY, folder);
+        DataFixture fixture = DataFixture.extract(recording, Form.DIRECTORY, folder);
         var copied = new HashMap<String, String>();
         for (String copy : COPIES) {
             JsonNode saved = new ObjectMapper().readTree(fixture.data().resolve(copy).toFile());
@@ -54,7 +59,7 @@ final class ReleasedLastValidTest {
 
     @Test
     void aRestoredBackupHasNoCopy() throws IOException {
-        assertThat(DataFixture.extract(RECORDING, Form.BACKUP, folder).data().toFile().list())
+        assertThat(DataFixture.extract(recording, Form.BACKUP, folder).data().toFile().list())
                 .contains("state")
                 .doesNotContain("last-valid-config");
     }
@@ -98,7 +103,7 @@ final class ReleasedLastValidTest {
 
     /// The copy names each file by its absolute path, so it is moved to this test's folder.
     private void extractWithInvalidFiles() throws IOException {
-        DataFixture fixture = DataFixture.extract(RECORDING, Form.DIRECTORY, folder);
+        DataFixture fixture = DataFixture.extract(recording, Form.DIRECTORY, folder);
         for (String name : COPIES) {
             Path copy = fixture.data().resolve(name);
             Files.writeString(

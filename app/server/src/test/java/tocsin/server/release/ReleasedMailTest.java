@@ -12,13 +12,11 @@ import static tocsin.server.release.MailFixtureGenerator.TOCSIN;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import tocsin.alert.Alert;
 import tocsin.notify.Notification;
 import tocsin.pipeline.internal.DeferredSchema;
-import tocsin.server.release.DataFixture.Form;
 import tocsin.testkit.Await;
 
 import java.io.IOException;
@@ -27,8 +25,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Mail that 0.5.0 had delivered to only some recipients reaches the others. [MailFixtureGenerator]
-/// has the story of each mail.
+/// Mail that a release had delivered to only some recipients reaches the others.
+/// [MailFixtureGenerator] has the story of each mail.
 final class ReleasedMailTest {
     /// Longer than the shortest pause between two retries, and than several flushes.
     private static final Duration QUIET = Duration.ofSeconds(6);
@@ -36,9 +34,9 @@ final class ReleasedMailTest {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @EnumSource
-    void twoMailsWaitForRecipientsAndOneIsComplete(Form form) throws IOException {
-        DataFixture fixture = DataFixture.extract("0.5.0-mail", form, folder);
+    @EnumSource(from = "DIRECTORY_0_5_0")
+    void twoMailsWaitForRecipientsAndOneIsComplete(Recording recording) throws IOException {
+        DataFixture fixture = recording.extract("-mail", folder);
 
         assertThat(fixture.entries(new DeferredSchema()).values())
                 .extracting(
@@ -54,14 +52,14 @@ final class ReleasedMailTest {
 
     /// A restored directory gets a new name, so its member must take the retries over.
     @ParameterizedTest
-    @CsvSource({"DIRECTORY, fixture", "BACKUP, restored"})
+    @EnumSource(from = "DIRECTORY_0_5_0")
     @Tag("long")
-    void eachRecipientGetsOnlyTheMailsThatWereDeferred(Form form, String name) throws Exception {
-        DataFixture fixture = DataFixture.extract("0.5.0-mail", form, folder);
+    void eachRecipientGetsOnlyTheMailsThatWereDeferred(Recording recording) throws Exception {
+        DataFixture fixture = recording.extract("-mail", folder);
         try (var server = new FixtureMailServer();
                 var member = new BackdatedMember()) {
             member.open(
-                    name,
+                    recording.isBackup() ? "restored" : "fixture",
                     fixture,
                     ALERTMANAGER.replace("SMARTHOST", server.address()),
                     TOCSIN,

@@ -22,6 +22,16 @@ final class ReleasedMapsTest {
             List.of("", "-backlog", "-lag", "-on-call", "-history");
     private static final List<String> OF_0_5_0 =
             List.of("", "-backlog", "-lag", "-on-call", "-history", "-mail", "-sources");
+    private static final List<String> OF_0_6_0 =
+            List.of(
+                    "",
+                    "-backlog",
+                    "-lag",
+                    "-on-call",
+                    "-history",
+                    "-mail",
+                    "-sources",
+                    "-recovery");
 
     @ParameterizedTest
     @EnumSource
@@ -29,7 +39,7 @@ final class ReleasedMapsTest {
             Recording recording, @TempDir Path folder) throws IOException {
         var released = new TreeSet<String>();
         var filled = new TreeSet<String>();
-        for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0)) {
+        for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0)) {
             Path into = Files.createDirectory(folder.resolve("fixture" + suffix));
             Path state = recording.extract(suffix, into).data().resolve("state");
             // The release has left a directory for each of its maps, even an empty one.
@@ -44,7 +54,7 @@ final class ReleasedMapsTest {
                 }
             }
         }
-        assertThat(released).hasSize(recording.byRelease(39, 40));
+        assertThat(released).hasSize(recording.byRelease(39, 40, 41));
         assertThat(filled).containsExactlyElementsOf(released);
     }
 }

@@ -63,9 +63,9 @@ final class ReleasedOnCallTest {
 
     ReleasedOnCallTest(Recording recording) {
         this.recording = recording;
-        this.configured = recording.byRelease(2, 1);
-        this.firstFlush = recording.byRelease(4, 2);
-        this.pinged = recording.byRelease(11, 8);
+        this.configured = recording.byRelease(2, 1, 2);
+        this.firstFlush = recording.byRelease(4, 2, 4);
+        this.pinged = recording.byRelease(11, 8, 11);
     }
 
     @BeforeParameterizedClassInvocation
@@ -92,10 +92,12 @@ final class ReleasedOnCallTest {
                 .extractingByKeys(
                         recording.byRelease(
                                 "33ef45fa-ff59-4b05-846d-765b36fb25f0",
-                                "5e861e57-7644-4a6f-b8e5-aa04a632ad52"),
+                                "5e861e57-7644-4a6f-b8e5-aa04a632ad52",
+                                "18bedcfd-7f55-41b8-ac0a-6f5fdde79fdb"),
                         recording.byRelease(
                                 "a4bf56b9-8276-4311-9ade-6eabbf9da68c",
-                                "3b1a1db7-1875-4dda-bbbc-92059f6efedd"))
+                                "3b1a1db7-1875-4dda-bbbc-92059f6efedd",
+                                "cc6e5eac-e8e6-4eb8-ad22-7e9ad71f50f5"))
                 .extracting(
                         ShiftOverride::add,
                         ShiftOverride::remove,
@@ -107,12 +109,15 @@ final class ReleasedOnCallTest {
 
     @Test
     void calendarsHaveTheirEventsAndWarnings() throws IOException {
-        String skipped = recording.byRelease("20270101T063833Z", "20270102T025237Z");
+        String skipped =
+                recording.byRelease("20270101T063833Z", "20270102T025237Z", "20270104T073415Z");
         var content =
                 new CalendarSchema.Content(
                         Instant.parse(
                                 recording.byRelease(
-                                        "2028-01-03T00:00:00Z", "2028-01-04T00:00:00Z")),
+                                        "2028-01-03T00:00:00Z",
+                                        "2028-01-04T00:00:00Z",
+                                        "2028-01-06T00:00:00Z")),
                         List.of(
                                 new CalendarEvent(at(-3600), at(600), "cy", List.of()),
                                 new CalendarEvent(
@@ -134,13 +139,13 @@ final class ReleasedOnCallTest {
                         FetchSchema.Fetch::settings,
                         FetchSchema.Fetch::failure)
                 .containsExactly(
-                        recording.byRelease(3, 2),
-                        recording.byRelease(-799149250, 1330546419),
+                        recording.byRelease(3, 2, 3),
+                        recording.byRelease(-799149250, 1330546419, -149212548),
                         Optional.empty());
         assertThat(fetches.get("network").failure().orElseThrow())
                 .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
                 .containsExactly(
-                        recording.byRelease(13, 12), "the server responded with status 503");
+                        recording.byRelease(13, 12, 13), "the server responded with status 503");
     }
 
     @Test
@@ -148,7 +153,7 @@ final class ReleasedOnCallTest {
         assertThat(fixture.entries(new AnnouncedSchema()))
                 .hasSize(4)
                 .extractingByKeys("database", "network", "storage", "bank/vault")
-                .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15))
+                .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15, 16))
                 .flatExtracting(AnnouncedSchema.Entry::people)
                 .containsExactly("ben", "cy", "cy", "eve");
     }
@@ -189,7 +194,7 @@ final class ReleasedOnCallTest {
         assertThat(open.sender()).isEqualTo("fixture");
         assertThat(List.of(open.newestStart(), open.at()))
                 .map(fixture::second)
-                .containsExactly(firstFlush, recording.byRelease(5, 2));
+                .containsExactly(firstFlush, recording.byRelease(5, 2, 4));
         assertThat(open.groups())
                 .containsOnly(
                         entry(
@@ -251,7 +256,9 @@ final class ReleasedOnCallTest {
                             tuple("ana: Database", 480),
                             tuple("pager: TocsinHeartbeatMissing waiting", configured + 540 + 2),
                             tuple("dee: Network", 600),
-                            tuple("pager: TocsinOnCallChanged", recording.byRelease(604, 603)));
+                            tuple(
+                                    "pager: TocsinOnCallChanged",
+                                    recording.byRelease(604, 603, 604)));
         }
     }
 

@@ -11,14 +11,12 @@ import static tocsin.server.release.SourcesFixtureGenerator.TOCSIN;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import tocsin.alerts.AlertSchema;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleStateSchema;
-import tocsin.server.release.DataFixture.Form;
 import tocsin.testkit.Await;
 
 import java.io.IOException;
@@ -26,7 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The timers and alerts that 0.5.0 kept for each source of a `per_source` group are continued.
+/// The timers and alerts that a release kept for each source of a `per_source` group are continued.
 /// [SourcesFixtureGenerator] has the story of each source. Times are seconds from the fixture's
 /// origin, rounded down to the group's interval.
 final class ReleasedSourcesTest {
@@ -35,9 +33,9 @@ final class ReleasedSourcesTest {
     private int nextScrape = KILLED;
 
     @ParameterizedTest
-    @EnumSource
-    void eachSourceHasItsOwnTimersAndAlerts(Form form) throws IOException {
-        fixture = DataFixture.extract("0.5.0-sources", form, folder);
+    @EnumSource(from = "DIRECTORY_0_5_0")
+    void eachSourceHasItsOwnTimersAndAlerts(Recording recording) throws IOException {
+        fixture = recording.extract("-sources", folder);
 
         assertThat(fixture.entries(new RuleStateSchema()).values())
                 .map(alert -> name(alert.labels()) + " " + describe(alert.state().orElseThrow()))
@@ -50,20 +48,21 @@ final class ReleasedSourcesTest {
                 .map(alert ->
                         name(alert.labels()) + " from " + fixture.evaluation(alert.startsAt()))
                 .containsExactlyInAnyOrder(
-                        "Firing eu from 10", "Firing us from 14", "TocsinSourceSilent ap from 24");
+                        "Firing eu from 10",
+                        "Firing us from 14",
+                        "TocsinSourceSilent ap from " + silentSince(recording));
     }
 
     /// A restored directory gets a new name, so its member must take the groups over.
     @ParameterizedTest
-    @CsvSource({"DIRECTORY, fixture", "BACKUP, restored"})
+    @EnumSource(from = "DIRECTORY_0_5_0")
     @Tag("long")
-    void timersEndOnTimeAndAlertsResolveWithoutAnotherPage(Form form, String name)
-            throws Exception {
-        fixture = DataFixture.extract("0.5.0-sources", form, folder);
+    void timersEndOnTimeAndAlertsResolveWithoutAnotherPage(Recording recording) throws Exception {
+        fixture = recording.extract("-sources", folder);
         try (var server = new FixtureMailServer();
                 var member = new BackdatedMember()) {
             member.open(
-                    name,
+                    recording.isBackup() ? "restored" : "fixture",
                     fixture,
                     ALERTMANAGER.replace("SMARTHOST", server.address()),
                     TOCSIN,
@@ -80,9 +79,14 @@ final class ReleasedSourcesTest {
                                 "Pending us firing from 50",
                                 "Firing us resolved from 14",
                                 "Pending us resolved from 50",
-                                "TocsinSourceSilent ap resolved from 24");
+                                "TocsinSourceSilent ap resolved from " + silentSince(recording));
             });
         }
+    }
+
+    /// When the release noticed the silence. 0.4.0 has no such fixture.
+    private static int silentSince(Recording recording) {
+        return recording.byRelease(0, 24, 26);
     }
 
     private void sendDueScrapes(BackdatedMember member) {
