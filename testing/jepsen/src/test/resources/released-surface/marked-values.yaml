@@ -109,5 +109,13 @@ service.loadBalancerSourceRanges: [m77083]
 fullnameOverride: m77084
 fullnameConfirmed: true
 ---
+corsOrigin: m77085
+backup.enabled: true
+backup.podAnnotations: {note: m77086}
+---
+# These render only without strictValues, because a port needs service.type.
+strictValues: true
+service.nodePort: 30082
+---
 # Alone, because the random secret makes every rendering differ.
 cluster.generateSecret: true

@@ -13,6 +13,10 @@ receivers:
     http_config: {basic_auth: {username: u, password: p}}
   - url: http://RECEIVER/webhook/custom
     payload: {state: '{{ .Status }}', nested: {job: '{{ .CommonLabels.job }}'}}
+  - url: http://RECEIVER/webhook/functions
+    payload:
+      from: 'at {{ (index .Alerts 0).StartsAt | addDuration "-30m" }}'
+      quoted: '"{{ len .Alerts }}"'
   pagerduty_configs:
   - url: http://RECEIVER/pagerduty/plain
     routing_key: key
@@ -73,6 +77,11 @@ receivers:
     blocks: [{type: section, text: {type: plain_text, text: '{{ .Status }}'}}]
     buttons: {signing_secret: secret-0123456789}
   - {app_url: http://RECEIVER/api/thread/chat.postMessage, app_token: token, send_resolved: true, channel: '#ops', thread_replies: true}
+  - {app_url: http://RECEIVER/api/both/chat.postMessage, app_token: token, send_resolved: true, channel: '#ops', update_message: true, post_updates_to_thread: true}
+  - api_url: http://RECEIVER/slack/template
+    send_resolved: true
+    blocks: '[{"type": "header", "text": {"type": "plain_text", "text": {{ toJson .CommonAnnotations.summary }} }}]'
+  - {api_url: http://RECEIVER/slack/alertmanager, send_resolved: true, layout: alertmanager}
   opsgenie_configs:
   - {api_url: http://RECEIVER/opsgenie/plain/, api_key: key}
   - api_key: '{{ .CommonLabels.job }}'
@@ -147,6 +156,7 @@ receivers:
     message: '*{{ .Status }}* <b>'
     disable_notifications: true
     parse_mode: MarkdownV2
+  - {api_url: http://RECEIVER/telegram, bot_token: timeout, chat_id: -7, timeout: 1m}
   discord_configs:
   - webhook_url: http://RECEIVER/discord/plain
   - {webhook_url: http://RECEIVER/discord/full, content: content, username: user, avatar_url: http://avatar, title: 't {{ .Status }}', message: '{{ .CommonAnnotations.summary }}'}
@@ -164,6 +174,7 @@ receivers:
   - {webhook_url: http://RECEIVER/msteamsv2/full, title: 'title {{ .Status }}', text: text}
   incidentio_configs:
   - {url: http://RECEIVER/incidentio/plain, alert_source_token: token}
+  - {url: http://RECEIVER/incidentio/full, alert_source_token: token, metadata: {job: '{{ .CommonLabels.job }}'}}
   jira_configs:
   - {api_url: http://RECEIVER/jira/plain/rest/api/2, project: OPS, issue_type: Bug}
   - api_url: http://RECEIVER/jira/full/rest/api/2
@@ -199,6 +210,7 @@ receivers:
     short_fields: true
     fields: [{title: title, value: value}]
     actions: [{type: button, text: Runbook, url: http://run, msg: message}]
+  - {api_url: http://RECEIVER/rocketchat/text/, token: token, token_id: id, send_resolved: true, message_text: 'text {{ .Status }}'}
   mattermost_configs:
   - webhook_url: http://RECEIVER/mattermost/plain
   - webhook_url: http://RECEIVER/mattermost/full
@@ -240,6 +252,7 @@ receivers:
     html: '<p>{{ .CommonAnnotations.summary }}</p>'
     threading: {enabled: true, thread_by_date: none}
     action_links: true
+  - {smarthost: SMARTHOST, require_tls: false, from: tocsin@example.org, to: alertmanager@example.org, send_resolved: true, layout: alertmanager}
 # For PagingScenario. In tocsin.yml, pager escalates to a schedule on which Ana is on call.
 - name: pager
   msteams_configs: [{webhook_url: http://RECEIVER/paging/msteams, action_links: true}]

@@ -16,6 +16,25 @@ outbox:
     a: {rate: {per_second: 1}, digest: {above: 1}, fallback: {receiver: b}}
     c: {escalations: [{schedule: a, after: 1m}]}
 mustache: [{receiver: a, integration: slack, fields: {text: a}}]
+problems:
+  # Every name that it accepts, which guards the names of these alerts.
+  disable:
+    - TocsinAlertsUnrouted
+    - TocsinClockSkewed
+    - TocsinConfigInvalid
+    - TocsinDiskFailing
+    - TocsinLongSilence
+    - TocsinMemberCutOff
+    - TocsinOverloaded
+    - TocsinPagingFailed
+    - TocsinPeerLost
+    - TocsinReceiverFailing
+    - TocsinRuleFailing
+    - TocsinRulesRemoved
+    - TocsinSamplesStopped
+    - TocsinSourceSilent
+    - TocsinStateLost
+    - TocsinWatchdogExpired
 silences:
   policy: {}
   notices: {}

@@ -21,11 +21,20 @@ record ChartSurface(Path chart, Path scratch) {
     private static final Pattern MARKER = Pattern.compile("77\\d{3}");
     private static final String VALUES = "values.yaml";
 
+    /// Its only effect is to refuse other values.
+    private static final String STRICT = "strictValues";
+
     /// Renders each document of `marked`. A value has an effect if its marker is in the manifests,
     /// or, if it has no marker, if they differ or are refused without the value.
     Listing observe(Path marked) throws IOException {
         var listing = new Listing();
         for (ObjectNode values : Yaml.documents(marked)) {
+            if (values.has(STRICT)) {
+                if (differ(render(values.deepCopy().without(STRICT)), values)) {
+                    listing.add(VALUES, STRICT);
+                }
+                continue;
+            }
             String manifests = render(values);
             for (var value : values.properties()) {
                 String name = value.getKey();

@@ -221,6 +221,8 @@ final class ConfigDefaults {
                         value instanceof Enum<?> constant
                                 ? constant.name().toLowerCase(Locale.ROOT)
                                 : value.toString())
+                // The text of a compiled file pattern, which is no valid path.
+                .filter(text -> !text.contains("\0"))
                 .distinct()
                 .map(TextNode::new);
     }

@@ -72,6 +72,14 @@ final class HttpScenario {
         member.asTenant("billing", this::storedOnCall);
     }
 
+    /// The previews of the layout, and the effect of `--web.cors.origin`.
+    void runOnLayoutMember() {
+        member.get("/receiver?name=layout");
+        for (String site : List.of("allowed", "other")) {
+            member.postFromSite("https://" + site + ".example", "/api/v2/alerts", "[]");
+        }
+    }
+
     private void shadowedRules() {
         member.await(OWN + "/shadow/rules", "comparedAt", "\"subject\"");
         member.get("/shadow/rules");
@@ -519,6 +527,13 @@ final class HttpScenario {
                 OWN + "/outbox/unknown",
                 OWN + "/replay/unknown");
         member.json("POST /api/v2/alerts", "[{}]");
+        member.json("POST /api/v1/alerts", "[]");
+        member.get(
+                "/api/v1/alerts/groups",
+                "/api/v1/receivers",
+                "/api/v1/status",
+                "/api/v1/silences",
+                "/api/v1/silence/{silence}");
     }
 
     private void removals() {

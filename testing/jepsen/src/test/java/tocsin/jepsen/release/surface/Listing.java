@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// A sorted set of entries in sections. In a file, entries are indented below their section.
 final class Listing {
@@ -49,6 +50,14 @@ final class Listing {
         var copy = new Listing();
         sections.forEach((section, entries) ->
                 entries.forEach(entry -> copy.add(section, entry.replace(old, corrected))));
+        return copy;
+    }
+
+    /// A copy with some of the sections.
+    Listing only(Predicate<String> isKept) {
+        var copy = new Listing();
+        copy.addAll(this);
+        copy.sections.keySet().removeIf(isKept.negate());
         return copy;
     }
 

@@ -3,6 +3,7 @@ package tocsin.jepsen.release.surface;
 import tocsin.jepsen.process.Http;
 import tocsin.ports.FreePort;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,18 +31,40 @@ record MemberSurface(
 
     /// Runs the scenario on one member, which therefore owns all work. A second member then joins,
     /// for the fields and metrics about peers and those that need other flags.
+    ///
+    /// A third member, with mocks of its own, has a global layout and broken routes. It starts
+    /// first, so that the delay of its alerts about problems passes while the others work.
     static MemberSurface observe(Build build, Path fixtures, Path directory) throws Exception {
         var surface =
                 new MemberSurface(
                         new Listing(), new Listing(), new Listing(), new Listing(), new Listing());
+        Path apart = Files.createDirectory(directory.resolve("layout"));
         try (var mocks = new MockServices(directory);
-                Stream<Path> files = Files.list(fixtures)) {
-            for (Path file : files.toList()) {
-                Files.writeString(
-                        directory.resolve(file.getFileName()),
-                        mocks.withAddresses(Files.readString(file)));
+                var layoutMocks = new MockServices(apart)) {
+            copy(fixtures, directory, mocks);
+            copy(fixtures, apart, layoutMocks);
+            try (var member =
+                    new ObservedMember(
+                            build,
+                            apart,
+                            surface.responses,
+                            "--config.file=layout-alertmanager.yml",
+                            "--tocsin.config=layout-tocsin.yml",
+                            "--cluster.listen-address=",
+                            "--web.external-url=http://tocsin.example",
+                            "--web.cors.origin=https://allowed\\.example")) {
+                member.awaitReady();
+                var problems = new ProblemScenario(member, surface.payloads);
+                problems.cause();
+                surface.runMembers(build, directory, mocks);
+                problems.removeRules(apart.resolve("removed-rules.yml"));
+                var layout = new LayoutScenario(member, layoutMocks);
+                layout.run(surface.payloads);
+                layout.assertOthersEqual(surface.payloads);
+                new HttpScenario(member).runOnLayoutMember();
+                problems.finish();
+                surface.metrics.addAll(member.metrics());
             }
-            surface.runMembers(build, directory, mocks);
             mocks.requests.stream()
                     .filter(request -> request.url().getPath().equals("/webhook"))
                     .forEach(request ->
@@ -49,6 +72,16 @@ record MemberSurface(
                                     surface.webhook, "webhook", "$", Http.parse(request.body())));
         }
         return surface;
+    }
+
+    private static void copy(Path fixtures, Path directory, MockServices mocks) throws IOException {
+        try (Stream<Path> files = Files.list(fixtures)) {
+            for (Path file : files.toList()) {
+                Files.writeString(
+                        directory.resolve(file.getFileName()),
+                        mocks.withAddresses(Files.readString(file)));
+            }
+        }
     }
 
     private void runMembers(Build build, Path directory, MockServices mocks) throws Exception {
@@ -74,6 +107,14 @@ record MemberSurface(
             described.addAll(DescribedRoutes.of(Http.parse(first.read("/api/openapi.json"))));
             sent.fireAndResolve(first, mocks);
             paging.awaitFailures();
+            new ProblemScenario(first, payloads)
+                    .listKinds(
+                            "paging_failed",
+                            "rule_failing",
+                            "rule_file_invalid",
+                            "source_silent",
+                            "heartbeat_missing",
+                            "schedule_problem");
             metrics.addAll(first.metrics());
             try (var second =
                     new ObservedMember(
@@ -92,6 +133,8 @@ record MemberSurface(
                             "--web.timeout=1m")) {
                 second.awaitReady();
                 new HttpScenario(second).runOnSecondMember();
+                new ProblemScenario(second, payloads)
+                        .listKinds("shadow_mode", "team_config_rejected");
                 metrics.addAll(second.metrics());
                 paging.finish();
             }

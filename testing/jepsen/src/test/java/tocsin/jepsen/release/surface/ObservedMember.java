@@ -34,7 +34,8 @@ final class ObservedMember implements AutoCloseable {
 
     /// Objects whose keys are data and not field names.
     private static final Pattern FREE_FORM =
-            Pattern.compile(".*([lL]abels|[aA]nnotations|\\.metric|AndDay(\\.\\*)?|\\.failing)");
+            Pattern.compile(
+                    ".*([lL]abels|[aA]nnotations|\\.metric|AndDay(\\.\\*)?|\\.failing|^\\$\\[]\\.subject)");
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -143,6 +144,20 @@ final class ObservedMember implements AutoCloseable {
         list(route, send(route, "application/x-protobuf", body, headers));
     }
 
+    /// Posts JSON as the page of another site would.
+    void postFromSite(String origin, String path, String body) {
+        list(
+                "POST " + path + " from " + origin,
+                send(
+                        "POST " + path,
+                        "application/json",
+                        body.getBytes(StandardCharsets.UTF_8),
+                        "Origin",
+                        origin,
+                        "Sec-Fetch-Site",
+                        "cross-site"));
+    }
+
     /// Makes a request that must succeed, but whose fields depend on timing.
     void callUnlisted(String route) {
         assertThat(send(route, "", new byte[0]).statusCode()).as(route).isEqualTo(200);
@@ -179,8 +194,8 @@ final class ObservedMember implements AutoCloseable {
         if (!type.isEmpty()) {
             request.header("Content-Type", type);
         }
-        if (headers.length > 0) {
-            request.headers(headers);
+        for (int i = 0; i < headers.length; i += 2) {
+            request.setHeader(headers[i], headers[i + 1]);
         }
         return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     }

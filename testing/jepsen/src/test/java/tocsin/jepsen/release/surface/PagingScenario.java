@@ -2,8 +2,6 @@ package tocsin.jepsen.release.surface;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import tocsin.jepsen.process.Waiting;
 
 import java.net.URLDecoder;
@@ -100,17 +98,10 @@ final class PagingScenario {
         builtInAlert("TocsinSourceSilent", "site=gone");
     }
 
-    /// Routes match the labels, and templates name the annotations.
     private void builtInAlert(String name, String... matchers) {
         var path = new StringJoiner("&filter=").add("/api/v2/alerts?filter=alertname=" + name);
         List.of(matchers).forEach(path::add);
-        JsonNode alert = member.await(path.toString(), name).get(0);
-        for (var label : alert.path("labels").properties()) {
-            payloads.text("alert " + name, "label " + label.getKey(), label.getValue().asText());
-        }
-        for (var annotation : alert.path("annotations").properties()) {
-            payloads.text("alert " + name, "annotation " + annotation.getKey(), "*");
-        }
+        payloads.alert(name, member.await(path.toString(), name).get(0));
     }
 
     /// Posts a form as Twilio would, and lists the TwiML of the response.

@@ -61,19 +61,15 @@ final class PayloadSurface {
 
     void fireAndResolve(ObservedMember member, MockServices mocks)
             throws IOException, MessagingException {
-        send(member, mocks, "firing", "", 1);
-        send(member, mocks, "resolved", ", \"endsAt\": \"2020-01-01T01:00:00Z\"", 2);
+        list("firing", mocks, () -> send(member, "", 1));
+        list("resolved", mocks, () -> send(member, ", \"endsAt\": \"2020-01-01T01:00:00Z\"", 2));
     }
 
-    private void send(
-            ObservedMember member, MockServices mocks, String status, String end, int attempts)
-            throws IOException, MessagingException {
-        int earlierRequests = mocks.requests.size();
-        int earlierMails = mocks.smtp.mails().size();
+    private static void send(ObservedMember member, String end, int attempts) {
         member.json("POST /api/v2/alerts", ALERT.formatted(end));
         member.await(
                 "/api/tocsin/v1/receivers",
-                "every integration has sent the " + status + " alert",
+                "every integration has sent notification " + attempts,
                 body ->
                         assertThat(Http.parse(body))
                                 .filteredOn(each -> each.path("receiver").asText().equals("all"))
@@ -81,6 +77,14 @@ final class PayloadSurface {
                                 .allMatch(each ->
                                         each.path("attempts").asInt() >= attempts
                                                 && each.has("lastSuccess")));
+    }
+
+    /// Lists the requests and mails that arrive while `sending` runs.
+    void list(String status, MockServices mocks, Runnable sending)
+            throws IOException, MessagingException {
+        int earlierRequests = mocks.requests.size();
+        int earlierMails = mocks.smtp.mails().size();
+        sending.run();
         mocks.requests.stream()
                 .skip(earlierRequests)
                 .filter(request -> request.url().getPath().matches(INTEGRATION_PATH))
@@ -91,6 +95,16 @@ final class PayloadSurface {
             String section = "mail to " + message.getAllRecipients()[0] + " " + status;
             mail.commands().forEach(command -> listing.add(section, "command " + command));
             part(section, "message", message);
+        }
+    }
+
+    /// Routes match the labels of a built-in alert, and templates name its annotations.
+    void alert(String name, JsonNode alert) {
+        for (var label : alert.path("labels").properties()) {
+            text("alert " + name, "label " + label.getKey(), label.getValue().asText());
+        }
+        for (var annotation : alert.path("annotations").properties()) {
+            text("alert " + name, "annotation " + annotation.getKey(), "*");
         }
     }
 

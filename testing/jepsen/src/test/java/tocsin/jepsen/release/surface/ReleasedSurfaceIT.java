@@ -34,20 +34,7 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES =
-            Map.of(
-                    "tocsin.mesh.ClusterClock",
-                    "loops need it before the Mesh that corrects it can be created",
-                    "tocsin.mesh.UnreachablePeer",
-                    "Links report it to the mesh and the application",
-                    "tocsin.mesh.UnreachablePeer$Cause",
-                    "part of UnreachablePeer",
-                    "tocsin.storage.local.StoreIntegrity",
-                    "replication and backups are given only a LocalStore, and need its damage",
-                    "tocsin.storage.local.BlockDamage",
-                    "StoreIntegrity reports it",
-                    "tocsin.storage.local.BlockDamage$FoundBy",
-                    "part of BlockDamage");
+    private static final Map<String, String> NEW_TYPES = Map.of();
 
     @TempDir static Path offline;
     private static Build build;
@@ -207,6 +194,8 @@ class ReleasedSurfaceIT {
                 .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {
+            // An entry that a later release corrected stays as it was recorded.
+            observed.addAll(Listing.read(file));
             observed.write(file);
         }
         assertThat(file).isNotEmptyFile();

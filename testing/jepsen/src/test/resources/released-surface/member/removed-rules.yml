@@ -1,0 +1,2 @@
+# ProblemScenario empties this file.
+groups: [{name: removed, rules: [{record: removed, expr: vector(1)}]}]
