@@ -16,6 +16,9 @@ import java.util.List;
 final class DeferredMail implements AutoCloseable {
     static final String ROUTE = "{matchers: [alertname=~Mailed.*], receiver: mail}";
 
+    /// A section of `tocsin.yml` for releases from 0.6.0 on.
+    static final String LAYOUT = "messages: {layout: tocsin}\n";
+
     private static final String ACCEPTED = "accepted@example.org";
     private static final String GREYLISTED = "greylisted@example.org";
 
@@ -84,6 +87,14 @@ final class DeferredMail implements AutoCloseable {
                     .as(recipient)
                     .containsExactlyInAnyOrderElementsOf(alerts);
         }
+    }
+
+    /// Alertmanager's default mail has no plain text. Retries by the other version count too.
+    void assertEachHasTheLayout() {
+        assertThat(server.mails())
+                .map(MailSink.Mail::message)
+                .isNotEmpty()
+                .allMatch(message -> message.contains("Content-Type: text/plain"));
     }
 
     private void awaitMails(String recipient) {

@@ -67,6 +67,7 @@ final class RollingUpgradeIT {
     private Optional<OnCallFeatures> onCall = Optional.empty();
     private Optional<SourceFeatures> sources = Optional.empty();
     private Optional<DeferredMail> mail = Optional.empty();
+    private Optional<ProblemFeatures> problems = Optional.empty();
 
     @AfterEach
     void stopMailServer() throws IOException {
@@ -77,13 +78,13 @@ final class RollingUpgradeIT {
 
     @Test
     void keepsStateAndPagesOnceFromTheNewestRelease() throws Exception {
-        upgradeAndRollBack("0.5.0");
+        upgradeAndRollBack("0.6.0");
     }
 
     /// Each release takes a build of its own, which CI has no time for.
     @Tag("soak")
     @ParameterizedTest(name = "from {0}")
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
     void keepsStateAndPagesOnceFromEveryRelease(String release) throws Exception {
         upgradeAndRollBack(release);
     }
@@ -102,13 +103,20 @@ final class RollingUpgradeIT {
                                     folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES));
             paged.addAll(SourceFeatures.ALERTS);
         }
+        boolean since060 = !List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0").contains(release);
+        if (since060) {
+            problems = Optional.of(new ProblemFeatures(TIMEOUT));
+            flags.add("--web.cors.origin=");
+        }
         if (!List.of("0.1.0", "0.2.0", "0.3.0").contains(release)) {
             var features =
                     new OnCallFeatures(
                             TIMEOUT, List.of("Released", "Mixed", "Upgraded", "RolledBack"));
             onCall = Optional.of(features);
             String settings =
-                    features.settings() + (sources.isPresent() ? SourceFeatures.SETTINGS : "");
+                    features.settings()
+                            + (sources.isPresent() ? SourceFeatures.SETTINGS : "")
+                            + (since060 ? ProblemFeatures.SETTINGS + DeferredMail.LAYOUT : "");
             flags.add(
                     "--tocsin.config=" + Files.writeString(folder.resolve("tocsin.yml"), settings));
             paged.add(OnCallFeatures.ALERT);
@@ -159,6 +167,10 @@ final class RollingUpgradeIT {
             // A duplicate would follow its original after the peer timeout and the next flush.
             Waiting.pause(Duration.ofSeconds(4));
             mail.ifPresent(DeferredMail::assertEachArrivedOnce);
+            if (since060) {
+                mail.orElseThrow().assertEachHasTheLayout();
+                problems.orElseThrow().assertNone(cluster);
+            }
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
                     .extracting(WebhookSink.NotifiedAlert::name)
@@ -254,6 +266,7 @@ final class RollingUpgradeIT {
                 features -> features.exchange(phase, cluster, paged.size() + mailed().size()));
         sources.ifPresent(features -> features.assertRulesRun(cluster, start));
         mail.ifPresent(DeferredMail::awaitRetries);
+        problems.ifPresent(features -> features.assertNone(cluster));
         for (Member member : cluster.members()) {
             assertRulesRun(member, start);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
