@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
@@ -188,6 +189,39 @@ class RestorationTest {
         pass("5M");
         assertThat(world.evaluated).isNotEmpty();
         assertThat(world.lookedFor).isEmpty();
+    }
+
+    /// At the start of a cluster, a member can own a group for less than one evaluation.
+    @ParameterizedTest(name = "{0} tasks after the query")
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void aGroupThatWasLostInItsFirstEvaluationReturnsWithoutRestoration(int tasks) {
+        world.result("up == 0", NODE, 0);
+        world.run(rule("30m"));
+        pass("5M");
+        RuleGroupMark mark = marks().get("rules.yml;g").orElseThrow();
+        world.restartEmpty();
+        world.afterQuery = () -> afterTasks(tasks, () -> world.changeOwner(false));
+        world.run(rule("30m"));
+        pass("35S");
+        assertThat(world.owner).isFalse();
+
+        world.afterQuery = () -> {};
+        world.lookedFor.clear();
+        world.evaluated.clear();
+        marks().put("rules.yml;g", mark);
+        world.owns(true);
+        pass("5M");
+
+        assertThat(world.evaluated).isNotEmpty();
+        assertThat(world.lookedFor).isEmpty();
+    }
+
+    private void afterTasks(int tasks, Runnable action) {
+        if (tasks == 0) {
+            action.run();
+        } else {
+            world.loop.execute(() -> afterTasks(tasks - 1, action));
+        }
     }
 
     private ReplicatedMap<String, RuleGroupMark> marks() {

@@ -56,6 +56,7 @@ final class World implements Expressions, SampleSink, Replication {
     Function<List<Sample>, Receipt> queue = samples -> Receipt.of(append(samples));
 
     int writes;
+    Runnable afterQuery = () -> {};
 
     /// The number of queries that fail before the storage is back.
     int failingQueries;
@@ -126,6 +127,12 @@ final class World implements Expressions, SampleSink, Replication {
     }
 
     void owns(boolean now) {
+        changeOwner(now);
+        loop.settle();
+    }
+
+    /// Like [#owns], for a task that runs on the loop.
+    void changeOwner(boolean now) {
         owner = now;
         if (!now) {
             open(new GroupAssignmentSchema(), member)
@@ -134,7 +141,6 @@ final class World implements Expressions, SampleSink, Replication {
                     .put("rules.yml;g", new GroupPlace("b", loop.now()));
         }
         ownersChanged.run();
-        loop.settle();
     }
 
     void restart() {
@@ -244,6 +250,7 @@ final class World implements Expressions, SampleSink, Replication {
             public Answer answer(long atMillis) throws EvaluationException {
                 List<Sample> samples = evaluate(atMillis);
                 evaluated.add(text + " " + (atMillis - loop.now().toEpochMilli()) / 1000);
+                afterQuery.run();
                 Long in = read.get(text);
                 return new Answer(samples, in == null ? OptionalLong.empty() : OptionalLong.of(in));
             }

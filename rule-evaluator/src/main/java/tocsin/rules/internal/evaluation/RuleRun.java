@@ -170,7 +170,7 @@ final class RuleRun {
             case RuleQuery.Outcome.NoData() -> skipForMissingData();
             case RuleQuery.Outcome.Evaluated result -> {
                 samplesIn = result.samplesRead();
-
+                rule.state().applying();
                 try {
                     write(
                             rule.spec() instanceof RuleSpec.Alerting spec

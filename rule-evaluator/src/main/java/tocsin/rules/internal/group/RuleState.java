@@ -177,6 +177,12 @@ public final class RuleState implements Cloneable {
         return fresh;
     }
 
+    /// Records that an evaluation is changing the rule's alerts. Its outcome follows only when its
+    /// samples are written, and the group can be lost before that.
+    public void applying() {
+        fresh = false;
+    }
+
     public void awaitRestoration(Instant since) {
         untilRestoration = EVALUATIONS_BEFORE_RESTORATION;
         awaitsSince = since;

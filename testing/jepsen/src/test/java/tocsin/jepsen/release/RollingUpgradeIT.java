@@ -48,6 +48,11 @@ final class RollingUpgradeIT {
             receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s]
             """;
 
+    /// Releases up to 0.6.0 can restore a running `for` timer from samples when they take a group
+    /// over, which moves its start. This leaves them only the replicated state. The current build
+    /// keeps the default.
+    private static final List<String> RELEASE_FLAGS = List.of("--rules.alert.for-grace-period=2h");
+
     /// Short-lived processes start faster without the optimising compiler.
     private static final Host HOST =
             new Host(
@@ -123,7 +128,8 @@ final class RollingUpgradeIT {
         }
         Product product =
                 new Product.Upgraded(
-                                new Product.Launched(Releases.launcher(release, folder), List.of()),
+                                new Product.Launched(
+                                        Releases.launcher(release, folder), RELEASE_FLAGS),
                                 new Product.Tocsin(List.of()))
                         .with(
                                 List.of(
