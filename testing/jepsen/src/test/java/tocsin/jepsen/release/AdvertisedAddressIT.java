@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Host;
@@ -34,6 +35,7 @@ import java.util.Optional;
 /// The command of the high availability guide, on three hosts that each have Docker's bridge and
 /// resolve their own name to 127.0.1.1.
 @Tag("namespaces")
+@Jvms(3)
 final class AdvertisedAddressIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final List<Integer> ALL = List.of(0, 1, 2);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 
 import java.io.IOException;
@@ -27,6 +28,7 @@ import javax.xml.xpath.XPathFactory;
 /// Maven gets a local repository of symbolic links. `io/tocsin` leads to the files that `mvn
 /// install` would copy, and everything else to the usual local repository.
 @Tag("release")
+@Jvms(2)
 final class LibraryConsumerIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Path CONSUMER =

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
 import tocsin.ports.FreePort;
 
@@ -20,6 +21,7 @@ import java.util.List;
 /// Input that a release accepted gets a warning, and only `--strict` refuses it. The README beside
 /// the inputs explains how to add one.
 @Tag("release")
+@Jvms(1)
 class ReleasedInputsIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
     private static final Path TABLE =

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Http;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 /// Upgrades a cluster of a release one member at a time, then rolls one member back.
 @Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
+@Jvms(2)
 final class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int RULE_GROUPS = 12;

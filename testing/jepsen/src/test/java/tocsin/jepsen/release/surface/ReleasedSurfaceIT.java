@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.jepsen.admission.Jvms;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 /// another release.
 @Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Jvms(4)
 class ReleasedSurfaceIT {
     private static final Path LISTINGS =
             Path.of(
