@@ -58,8 +58,8 @@
     <jackson.version>2.23.1</jackson.version>
     <netty.version>4.2.22.Final</netty.version>
     <zeebe.atomix.version>8.8.9</zeebe.atomix.version>
-    <!-- Atomix's dependency, at the version that it was built with. -->
-    <micrometer.version>1.15.7</micrometer.version>
+    <!-- Atomix's interfaces name its meter registry. The version that Atomix was built with has vulnerabilities. -->
+    <micrometer.version>1.18.1</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
     <ical4j.version>4.5.0</ical4j.version>
