@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # `run` sets the shared variables
 # The scenario `teams` of `run`: follows the tutorial, then checks every page of its two teams.
-data=${TOCSIN_TRIAL:-/var/tmp/tocsin-trial}
+data=${TOCSIN_TRIAL:-/var/lib/tocsin-trial}
 sink=10.200.0.1:26081
 
 # Saves the page's files, runs its commands in one shell, and expects its output.
