@@ -1,7 +1,7 @@
 {{/* A line for each value that is set, but needs another or is replaced by one. */}}
 {{- define "tocsin.unusedValues" -}}
 {{- $flags := include "tocsin.extraFlags" . | fromJson }}
-{{- $backup := kindIs "map" .Values.backup | ternary .Values.backup dict }}
+{{- $backup := (include "tocsin.accepted" . | fromJson).backup | default dict }}
 {{- $emptyDir := include "tocsin.emptyDir" . }}
 
 {{- /* Each row has a condition, the reason, and the values that have no effect under that condition. */}}

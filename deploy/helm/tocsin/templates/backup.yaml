@@ -1,5 +1,4 @@
-{{- $accepted := include "tocsin.accepted" . | fromJson }}
-{{- $backup := $accepted.backup }}
+{{- $backup := (include "tocsin.accepted" . | fromJson).backup }}
 {{- if ($backup).enabled }}
 {{- $name := include "tocsin.name" . }}
 apiVersion: batch/v1
@@ -20,7 +19,7 @@ spec:
           labels:
             {{- $labels := include "tocsin.strings" (.Values.podLabels | default dict) | fromYaml }}
             {{- include "tocsin.override" (list $labels (include "tocsin.backupSelector" . | fromYaml)) | nindent 12 }}
-          {{- with get $accepted "backup.podAnnotations" }}
+          {{- with $backup.podAnnotations }}
           annotations:
             {{- include "tocsin.strings" . | nindent 12 }}
           {{- end }}

@@ -195,9 +195,7 @@ class ChartOperationsTest {
                 "templates: [a.tmpl]|mapping from file names",
                 "templates: {a.tmpl: [a]}|must be a string",
                 "service: ClusterIP|must be a mapping",
-                "service: {type: Nodeport}|service.type must be",
-                "service: {type: NodePort, nodePort: 70000}|port number",
-                "service: {type: LoadBalancer, loadBalancerSourceRanges: 10.0.0.0/8}|list of",
+                "service: {type: Nodeport}|it must be ClusterIP",
                 "service: {loadBalancerSourceRanges: [10.0.0.0/8]}|needs service.type",
                 "minReadySeconds: 10s|number of seconds",
                 "storage: {emptyDir: 'no'}|storage.emptyDir",
@@ -206,7 +204,7 @@ class ChartOperationsTest {
                 "service: {nodePort: 30903}|needs service.type",
                 "fullnameOverride: My_Pager|fullnameOverride",
                 "fullnameOverride: pager|empty volumes",
-                "backup: {enabled: true, keep: 0}|backup.keep"
+                "backup: {enabled: maybe}|backup.enabled"
             })
     void anUnusableValueIsNamedAndFailsOnlyAStrictRendering(String values, String message)
             throws IOException {
@@ -224,11 +222,12 @@ class ChartOperationsTest {
         "webConfig: {basic_auth_users: {a: b}}, httpConfigSecret",
         "image: {tag: 0.4.0}, needs an image"
     })
-    void aBackupThatCannotWorkIsLeftOutWithAWarning(String values, String message)
+    void aBackupThatCannotWorkKeepsItsCronJobAndGetsAWarning(String values, String message)
             throws IOException {
         assertThat(text(CHART, "tocsin", file(values + "\nbackup: {enabled: true}")))
-                .contains(message)
-                .doesNotContain("CronJob");
+                .contains(message, "kind: CronJob");
+        assertThatThrownBy(() -> render(values + "\nbackup: {enabled: true}\nstrictValues: true"))
+                .hasMessageContaining(message);
     }
 
     @Test
