@@ -54,7 +54,8 @@ public final class RuleVariables {
             Map<String, String> variables,
             BiFunction<String, Problems, T> parser,
             Problems problems) {
-        String expanded = expand(file, text, variables, problems);
+        Map<Integer, String> kept = keptInLabels(file, text, variables, problems);
+        String expanded = expand(file, text, variables, kept, problems);
         if (expanded.equals(text) || isValid(expanded, parser) || !isValid(text, parser)) {
             return parser.apply(expanded, problems);
         }
@@ -68,14 +69,14 @@ public final class RuleVariables {
                         .toList();
         for (String name : names) {
             usable.put(name, variables.getOrDefault(name, ""));
-            if (!isValid(expand(file, text, usable, new Problems()), parser)) {
+            if (!isValid(expand(file, text, usable, kept, new Problems()), parser)) {
                 usable.remove(name);
                 // The parser's errors could quote a secret value.
                 String error = "the value of %{" + name + "} is invalid here, so it stays as text";
                 problems.recover(new Problems.Problem(file, 0, "", error));
             }
         }
-        return parser.apply(expand(file, text, usable, new Problems()), problems);
+        return parser.apply(expand(file, text, usable, kept, new Problems()), problems);
     }
 
     private static <T> boolean isValid(String text, BiFunction<String, Problems, T> parser) {
@@ -86,9 +87,41 @@ public final class RuleVariables {
         return problems.isEmpty();
     }
 
-    /// One that is not set stays, with a warning, because to Prometheus it is valid text.
+    /// The replacements, by offset, of the variables in labels that [differ between
+    /// members][LabelVariables]. In an expression they are still expanded, because their text would
+    /// select nothing. Without quotes, `%{NAME}` may be invalid YAML, so only the name is left.
+    private static Map<Integer, String> keptInLabels(
+            String file, String text, Map<String, String> variables, Problems problems) {
+        if (!occurIn(text) || whyWithheld(file, variables).isPresent()) {
+            return Map.of();
+        }
+        var kept = new HashMap<Integer, String>();
+        var differing = new TreeSet<String>();
+        for (RuleLabels.Reference found : RuleLabels.references(text, VARIABLE)) {
+            String reference = "%{" + found.name() + "}";
+            if (LabelVariables.staysText(reference, variables.get(found.name()))) {
+                kept.put(found.offset(), found.isQuoted() ? reference : found.name());
+                differing.add(reference);
+            }
+        }
+        differing.forEach(reference ->
+                problems.warn(
+                        new Problems.Problem(file, 0, "", reference + LabelVariables.DIFFERS)));
+        return kept;
+    }
+
     static String expand(
             String file, String text, Map<String, String> variables, Problems problems) {
+        return expand(file, text, variables, Map.of(), problems);
+    }
+
+    /// One that is not set stays, with a warning, because to Prometheus it is valid text.
+    private static String expand(
+            String file,
+            String text,
+            Map<String, String> variables,
+            Map<Integer, String> kept,
+            Problems problems) {
         Optional<String> withheld = whyWithheld(file, variables);
         Map<String, String> environment = withheld.isEmpty() ? variables : Map.of();
         String reason = withheld.orElse("that environment variable is not set");
@@ -96,6 +129,9 @@ public final class RuleVariables {
         String expanded =
                 VARIABLE.matcher(text)
                         .replaceAll(found -> {
+                            if (kept.containsKey(found.start())) {
+                                return Matcher.quoteReplacement(kept.get(found.start()));
+                            }
                             if (!environment.containsKey(found.group(1))) {
                                 unset.add(found.group());
                             }

@@ -4,7 +4,6 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -24,9 +23,6 @@ public final class Variables {
 
     private static final Pattern IN_LABEL =
             Pattern.compile("(\\$)?\\$(?:\\{([A-Za-z_]\\w*+)([^{}]*+)}|([A-Za-z_]\\w*+))");
-
-    private static final Set<String> OF_ONE_MEMBER =
-            Set.of("HOSTNAME", "POD_NAME", "POD_IP", "NODE_NAME");
 
     /// A longer value is a message, which may quote a shell command.
     private static final int MAX_WORDS = 3;
@@ -74,7 +70,7 @@ public final class Variables {
 
     /// Expands `${NAME}` and `$NAME` in an external label, unless they are escaped by another `$`.
     /// Prometheus removes a variable that is not set. Here it stays, so that alerts keep their
-    /// labels.
+    /// labels. So does one that [differs between members][LabelVariables].
     public static YamlNode.Scalar expandLabel(
             YamlNode.Scalar label, Map<String, String> environment, Problems problems) {
         Matcher references = IN_LABEL.matcher(label.text());
@@ -101,17 +97,22 @@ public final class Variables {
         if (reference.group(1) != null) {
             return value == null ? reference.group() : reference.group().substring(1);
         }
+        String variable = "${" + name + "}";
+        if (LabelVariables.staysText(variable, value == null ? null : withoutFileMarks(value))) {
+            warnings.accept(reference.group() + LabelVariables.DIFFERS);
+            return reference.group();
+        }
         if (value == null) {
             warnings.accept(
                     reference.group()
                             + " stays as text, because no environment variable has that name");
             return reference.group();
         }
-        if (OF_ONE_MEMBER.contains(name)) {
+        if (LabelVariables.usuallyDiffers(variable)) {
             warnings.accept(
                     reference.group()
-                            + " differs between members, so an alert will page again when its rule"
-                            + " moves to another; remove the label");
+                            + " usually differs between members, and then stays as text; remove the"
+                            + " label");
         }
         return withoutFileMarks(value);
     }

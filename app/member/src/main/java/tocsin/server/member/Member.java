@@ -147,14 +147,15 @@ public final class Member {
     /// @param storages the external storages of the first configuration, by name
     /// @param listener is called whenever rules have been loaded
     public void start(Map<String, RoutedStorages.Served> storages, Runnable listener) {
-        start(storages, listener, List.of());
+        start(storages, listener, List.of(), _ -> {});
     }
 
     /// The same, with detectors for the problems of the process around the member.
     public void start(
             Map<String, RoutedStorages.Served> storages,
             Runnable listener,
-            List<Detector> detectors) {
+            List<Detector> detectors,
+            MeshPart.Preparation preparation) {
         problems.watch(detectors);
         exclusively(() -> {
             rulesLoaded = listener;
@@ -166,7 +167,7 @@ public final class Member {
         config.teams().onChange(updates::schedule);
         background.execute(() -> {
             try {
-                mesh.awaitSettled();
+                mesh.awaitSettled(preparation);
             } catch (InterruptedException _) {
                 return; // the member is stopping
             }

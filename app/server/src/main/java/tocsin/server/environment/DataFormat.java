@@ -27,6 +27,7 @@ import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.configs.HistorySchema;
+import tocsin.server.member.configuration.VariablesSchema;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
@@ -88,7 +89,8 @@ public final class DataFormat {
                         new ReceiptSchema(),
                         new RecurringSchema(),
                         new SilenceSchema(Duration.ZERO),
-                        new UptimeSchema()));
+                        new UptimeSchema(),
+                        new VariablesSchema()));
         return maps;
     }
 

@@ -9,6 +9,7 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.CatchUpWait;
+import tocsin.config.internal.LabelVariables;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
@@ -40,7 +41,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
@@ -72,6 +75,15 @@ public final class ConfigReader {
     private volatile String versionRead = "";
 
     private volatile List<String> ruleGlobsRead = List.of();
+
+    private volatile Set<String> differing = Set.of();
+    private volatile Variables variablesRead = new Variables(Map.of(), Set.of());
+    private volatile Variables variablesInForce = variablesRead;
+
+    /// The environment variables in the labels of one load.
+    ///
+    /// @param differing those that it left as text
+    private record Variables(Map<String, Optional<String>> values, Set<String> differing) {}
 
     /// Prepares to read the files that the flags name.
     ///
@@ -130,6 +142,43 @@ public final class ConfigReader {
     /// Reads all files at start-up, when there is nothing to protect and an estimate of memory must
     /// not prevent the start.
     public Configuration readFirst() throws StartException {
+        Set<String> asText = differing;
+        var variables = new LabelVariables(asText);
+        Configuration read = variables.call(this::readFiles);
+        variablesRead = new Variables(variables.found(), asText);
+        return read;
+    }
+
+    /// Reads the files of a snapshot. A change on the disk still awaits its reload afterwards.
+    Configuration readAgain(FileSnapshot files) throws StartException {
+        String version = versionRead;
+        List<String> watched = globs;
+        List<String> ofRules = ruleGlobsRead;
+        try {
+            return files.call(this::readFirst);
+        } finally {
+            versionRead = version;
+            globs = watched;
+            ruleGlobsRead = ofRules;
+        }
+    }
+
+    /// The values of the environment variables in the labels that are in force, by reference.
+    Map<String, Optional<String>> variables() {
+        return variablesInForce.values();
+    }
+
+    /// Sets the variables that later loads do not expand in labels.
+    void leaveAsText(Set<String> references) {
+        differing = references;
+    }
+
+    /// Whether the configuration in force was read with other variables left as text.
+    boolean hasOutdatedLabels() {
+        return !variablesInForce.differing().equals(differing);
+    }
+
+    private Configuration readFiles() throws StartException {
         LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
         var problems = new Problems();
         // Versions are taken before reading and kept if it fails, so that each change causes one
@@ -218,8 +267,14 @@ public final class ConfigReader {
     public void accepted(Configuration loaded) {
         network.use(loaded.own().outgoing().destinations());
         metrics.loaded(Instant.now(), loaded.hash());
-        inForce = lastRead;
         refused = Optional.empty();
+        acceptedAgain();
+    }
+
+    /// Records that the result of [#readAgain] is being put in force. That is no reload.
+    void acceptedAgain() {
+        inForce = lastRead;
+        variablesInForce = variablesRead;
     }
 
     private List<RuleGroupSpec> rules(

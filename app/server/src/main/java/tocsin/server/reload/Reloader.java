@@ -28,6 +28,7 @@ public final class Reloader implements ControlPages.Reloading {
     private final SavedSnapshot saved;
     private final ReentrantLock loading = new ReentrantLock();
     private volatile boolean started;
+    private volatile FileSnapshot inForce = new FileSnapshot();
     private volatile Optional<String> errors = Optional.empty();
 
     /// The components outside the member that follow the configuration.
@@ -37,6 +38,7 @@ public final class Reloader implements ControlPages.Reloading {
             ShadowRulesPart shadowRules,
             SelfScraping scraping,
             ConfigWarnings warnings,
+            ClusterVariables variables,
             Consumer<Configuration> rollbackWarnings) {}
 
     public Reloader(
@@ -61,7 +63,9 @@ public final class Reloader implements ControlPages.Reloading {
         loadedFiles.loaded(first);
         loads.started();
         first.run(() -> followers.rollbackWarnings().accept(member.config().current()));
+        inForce = first;
         started = true;
+        followers.variables().onChange(this::updateLabels);
     }
 
     @Override
@@ -80,7 +84,9 @@ public final class Reloader implements ControlPages.Reloading {
         var files = new FileSnapshot();
         loading.lock();
         try {
-            apply(files.call(reader::read));
+            apply(files.call(reader::read), reader::accepted);
+            inForce = files;
+            followers.variables().loaded();
             saved.replace(files);
             loadedFiles.loaded(files);
             loads.loaded();
@@ -103,17 +109,34 @@ public final class Reloader implements ControlPages.Reloading {
         }
     }
 
+    /// Parses the files in force again if other variables must stay as text. It does not look at
+    /// the disk, whose files may be invalid or only partly deployed.
+    private void updateLabels() {
+        loading.lock();
+        try {
+            if (reader.hasOutdatedLabels()) {
+                apply(reader.readAgain(inForce), _ -> reader.acceptedAgain());
+            }
+        } catch (StartException e) {
+            LOG.atError()
+                    .addKeyValue("err", e.getMessage())
+                    .log("Updating the variables in labels failed; the next reload will do it");
+        } finally {
+            loading.unlock();
+        }
+    }
+
     /// The errors of the last reload, if it failed.
     Optional<String> errors() {
         return errors;
     }
 
-    private void apply(Configuration read) throws StartException {
+    private void apply(Configuration read, Consumer<Configuration> accept) throws StartException {
         var following = followers.shadowRules().prepare(read.own());
         var storages = followers.storages().use(read.own().storages());
         followers.alertmanagers().use(read.own());
 
-        reader.accepted(read);
+        accept.accept(read);
         followers.scraping().every(read.own().selfScrape());
         followers.shadowRules().use(following);
         member.apply(read, storages);

@@ -46,6 +46,7 @@ import tocsin.server.metrics.SelfScrape;
 import tocsin.server.metrics.SelfScraping;
 import tocsin.server.metrics.TeamMetrics;
 import tocsin.server.reload.ClusterFiles;
+import tocsin.server.reload.ClusterVariables;
 import tocsin.server.reload.ConfigMonitor;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.ConfigWarnings;
@@ -177,6 +178,7 @@ public final class Assembly {
 
         var scraping = new SelfScraping(member.store());
         var loadedFiles = new LoadedFiles(options, reader, config);
+        var variables = new ClusterVariables(reader, member);
         var reloader =
                 new Reloader(
                         reader,
@@ -187,6 +189,7 @@ public final class Assembly {
                                 shadowRules,
                                 scraping,
                                 warnings,
+                                variables,
                                 loaded ->
                                         new RollbackWarnings(settings.directory())
                                                 .write(loaded, options.configFile())),
@@ -248,7 +251,10 @@ public final class Assembly {
                                         && config.scopes().enabled()
                                         && !security.requiresAuthentication());
         member.start(
-                served, shadowRules::rulesLoaded, List.of(configMonitor, problems, otherSites));
+                served,
+                shadowRules::rulesLoaded,
+                List.of(configMonitor, problems, otherSites),
+                variables::awaitCompared);
         reloader.started(files);
         if (isFromCopy) {
             // Metrics, the status page and explanations then report the current files' errors.

@@ -43,6 +43,7 @@ public final class MeshPart {
     private static final String SCOPES = "scopes";
     private static final String TENANT_GROUPS = "tenant-groups";
     private static final String GROUP_KEYS = "paused-and-source-tenants";
+    private static final String LABEL_VARIABLES = "label-variables";
 
     /// The capability of members that report how their files differ from what they run.
     public static final String FILE_DIFFERENCES = "file-differences";
@@ -65,6 +66,8 @@ public final class MeshPart {
     private final PeersLacking withoutScopes;
     private final PeersLacking withoutTenantGroups;
     private final PeersLacking withoutGroupKeys;
+    private final PeersLacking withoutLabelVariables;
+    private final PeersLacking withoutRepairRounds;
     private volatile boolean settled;
     private volatile Duration waitedForPeers = Duration.ZERO;
 
@@ -90,6 +93,8 @@ public final class MeshPart {
         withoutScopes = lacking(SCOPES);
         withoutTenantGroups = lacking(TENANT_GROUPS);
         withoutGroupKeys = lacking(GROUP_KEYS);
+        withoutLabelVariables = lacking(LABEL_VARIABLES);
+        withoutRepairRounds = lacking(Mesh.REPAIR_ROUNDS);
     }
 
     private PeersLacking lacking(String capability) {
@@ -112,7 +117,8 @@ public final class MeshPart {
                                 HistoryReplication.CAPABILITY,
                                 FILE_DIFFERENCES,
                                 SCOPES,
-                                GROUP_KEYS));
+                                GROUP_KEYS,
+                                LABEL_VARIABLES));
         if (settings.hasTenants()) {
             capabilities.add(TENANT_GROUPS);
         }
@@ -142,16 +148,25 @@ public final class MeshPart {
         return address().isPresent() && !settings.cluster().peers().isEmpty();
     }
 
+    /// The last step of a member's wait for its peers.
+    @FunctionalInterface
+    public interface Preparation {
+        /// @param limit what is left of the settle timeout
+        void run(Duration limit) throws InterruptedException;
+    }
+
     /// Blocks until this member is in sync and has waited for its configured peers, or until the
     /// settle timeout.
-    public void awaitSettled() throws InterruptedException {
+    public void awaitSettled(Preparation preparation) throws InterruptedException {
+        Duration timeout = settings.cluster().settleTimeout();
+        long started = environment.monotonicNanos() - waitedForPeers.toNanos();
         if (expectsPeers()) {
-            var settling = new Settling(MISSING_AFTER, settings.cluster().settleTimeout());
-            long started = environment.monotonicNanos() - waitedForPeers.toNanos();
+            var settling = new Settling(MISSING_AFTER, timeout);
             while (!isOver(settling, Duration.ofNanos(environment.monotonicNanos() - started))) {
                 environment.sleep(POLL_INTERVAL);
             }
         }
+        preparation.run(timeout.minusNanos(environment.monotonicNanos() - started));
         settled = true;
         warnOfMissingPeers();
     }
@@ -219,6 +234,21 @@ public final class MeshPart {
         return withoutGroupKeys.among(peerNames());
     }
 
+    /// The live peers whose release does not announce the variables in its labels.
+    public List<String> peersWithoutLabelVariables() {
+        return withoutLabelVariables.among(peerNames());
+    }
+
+    /// Whether a live peer runs a release before 0.6.0, the first with rounds of repair.
+    public boolean hasPeerBefore060() {
+        return !withoutRepairRounds.among(peerNames()).isEmpty();
+    }
+
+    /// Whether as many peers are live as `--cluster.peer` names.
+    public boolean hasMetConfiguredPeers() {
+        return links.peers().size() >= links.named();
+    }
+
     /// Whether every live peer gives tenants their own groups.
     public boolean peersFormTenantGroups() {
         return withoutTenantGroups.among(peerNames()).isEmpty();
@@ -250,6 +280,11 @@ public final class MeshPart {
     /// A sentence for each live member whose clock is wrong.
     public List<String> clockProblems() {
         return clocks.current();
+    }
+
+    /// Whether no process has run on this member's data before.
+    public boolean isFirstStart() {
+        return logs.lastAlive() == 0;
     }
 
     /// The current disk error, if any.
