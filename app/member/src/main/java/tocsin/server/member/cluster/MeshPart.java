@@ -151,6 +151,8 @@ public final class MeshPart {
     /// The last step of a member's wait for its peers.
     @FunctionalInterface
     public interface Preparation {
+        /// Blocks until the member may evaluate and notify.
+        ///
         /// @param limit what is left of the settle timeout
         void run(Duration limit) throws InterruptedException;
     }

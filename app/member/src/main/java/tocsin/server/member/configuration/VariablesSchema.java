@@ -16,6 +16,8 @@ import java.util.TreeMap;
 public final class VariablesSchema implements MapSchema<String, VariablesSchema.Announcement> {
     private static final int VERSION = 1;
 
+    /// One member's entry.
+    ///
     /// @param variables by reference, such as `${ZONE}`
     public record Announcement(Map<String, Variable> variables, Instant written) {
         /// Copies the variables.
@@ -24,6 +26,8 @@ public final class VariablesSchema implements MapSchema<String, VariablesSchema.
         }
     }
 
+    /// What one member knows of a variable.
+    ///
     /// @param digest a hash of the member's value, which itself is not sent
     public record Variable(long digest, Decision decision) {}
 
