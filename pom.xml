@@ -112,6 +112,8 @@
     <skip.simulations>false</skip.simulations>
     <skip.jepsen>false</skip.jepsen>
     <skipTests>${skip.server}</skipTests>
+    <!-- Failsafe does not read skipTests. -->
+    <skipITs>${skipTests}</skipITs>
     <!-- What a test prints goes to its report. tools/test shows it if the test fails. -->
     <test.output.to.file>true</test.output.to.file>
     <excludedGroups>${extended.tags},soak</excludedGroups>
