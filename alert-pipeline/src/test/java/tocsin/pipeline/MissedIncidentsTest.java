@@ -688,6 +688,26 @@ final class MissedIncidentsTest {
         assertThat(received).contains("Host 105");
     }
 
+    /// A known fault, which `RELIABILITY.md` lists. The receiver should get the page in both runs.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHoldStillCancelsAPageThatWasAlreadyDue(boolean isHeld) {
+        Member a = start("a");
+        receiverIsDown = true;
+        send(a, firing("Disk", 0));
+        advanceTo(60);
+        if (isHeld) {
+            hold(a, "Disk", 0, 60);
+        }
+        advanceTo(100);
+        receiverIsDown = false;
+        advanceTo(200);
+        send(a, ended("Disk", 0, 60));
+        advanceTo(700);
+
+        assertThat(received).isEqualTo(isHeld ? List.of() : List.of("Disk 0", "Disk 0-60"));
+    }
+
     /// Rules cannot tell yet whether it has ended, because other samples are still missing.
     @Test
     void anIncidentThatIsHeldFromItsArrivalIsNotifiedAndInhibitsNothing() {
