@@ -22,6 +22,7 @@ final class AlertFilter {
     private final TargetResolver targets;
     private final Set<Fingerprint> open;
     private final Set<Fingerprint> notified;
+    private final Set<Fingerprint> due;
     private final Instant now;
     private final List<Source> sources = new ArrayList<>();
 
@@ -29,23 +30,28 @@ final class AlertFilter {
 
     /// @param flushes newest first; at least one
     /// @param log what the receiver has been sent
+    /// @param due the alerts that an earlier plan was to send as firing
     AlertFilter(
             LogKey key,
             List<PendingFlush> flushes,
             TargetResolver targets,
             Basis log,
+            Set<Fingerprint> due,
             Instant now) {
         this.key = key;
         this.targets = targets;
         this.open = log.open();
         this.notified = log.last().map(LogEntry::notified).orElse(Set.of());
+        this.due = due;
         this.now = now;
         flushes.forEach(each ->
                 sources.add(new Source(each, targets.wants(key, each.role(), each.flush()))));
     }
 
     Eligibility eligibility(Alert alert) {
-        if (!open.contains(alert.fingerprint()) && isHeld(alert)) {
+        // A hold causes no first notification, but does not cancel one that was already due.
+        Fingerprint id = alert.fingerprint();
+        if (!open.contains(id) && !due.contains(id) && isHeld(alert)) {
             return new Eligibility.Excluded();
         }
         boolean wanted = false;

@@ -120,6 +120,7 @@ final class PendingNotification {
                         List.of(PendingFlush.orphaned(key, Labels.EMPTY, now)),
                         targets,
                         store.snapshot(key),
+                        Set.of(),
                         now);
         return Optional.of(
                 DeferredPlan.of(
@@ -156,7 +157,7 @@ final class PendingNotification {
         entry.ifPresent(
                 found -> found.ends().forEach(alert -> copies.put(alert.fingerprint(), alert)));
 
-        var filter = new AlertFilter(key, flushes, targets, log, now);
+        var filter = new AlertFilter(key, flushes, targets, log, due, now);
         List<PendingFlush> active = filter.active();
         lead = (active.isEmpty() ? flushes : active).getFirst();
         Instant repeatBefore =

@@ -688,24 +688,21 @@ final class MissedIncidentsTest {
         assertThat(received).contains("Host 105");
     }
 
-    /// A known fault, which `RELIABILITY.md` lists. The receiver should get the page in both runs.
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aHoldStillCancelsAPageThatWasAlreadyDue(boolean isHeld) {
+    /// A wait for a slow peer can outlast a short incident in the same way.
+    @Test
+    void aHoldDoesNotCancelAPageThatWasAlreadyDue() {
         Member a = start("a");
         receiverIsDown = true;
         send(a, firing("Disk", 0));
         advanceTo(60);
-        if (isHeld) {
-            hold(a, "Disk", 0, 60);
-        }
+        hold(a, "Disk", 0, 60);
         advanceTo(100);
         receiverIsDown = false;
         advanceTo(200);
         send(a, ended("Disk", 0, 60));
         advanceTo(700);
 
-        assertThat(received).isEqualTo(isHeld ? List.of() : List.of("Disk 0", "Disk 0-60"));
+        assertThat(received).containsExactly("Disk 0", "Disk 0-60");
     }
 
     /// Rules cannot tell yet whether it has ended, because other samples are still missing.
