@@ -42,6 +42,7 @@ final class DeliveryEventRecorder {
     private final EventLoop loop;
     private final Recorder history;
     private final NotifyMetrics metrics;
+    private final RepeatedWarning notDurable;
     private final Map<LogKey, Reported> reported = new HashMap<>();
 
     /// What has been reported about a pending notification.
@@ -58,6 +59,15 @@ final class DeliveryEventRecorder {
         this.loop = loop;
         this.history = history;
         this.metrics = metrics;
+        this.notDurable =
+                new RepeatedWarning(
+                        loop,
+                        count ->
+                                LOG.atWarn()
+                                        .addKeyValue("count", count)
+                                        .log(
+                                                "More notifications were delivered before they were"
+                                                        + " durable in the notification log"));
     }
 
     void stepped(
@@ -68,7 +78,8 @@ final class DeliveryEventRecorder {
             DeliveryRunner runner) {
         int attempts = step.state().retry().attempts();
         metrics.overflowed(plan.selection().overflow());
-        if (event instanceof DeliveryEvent.Recorded(WriteResult.Failed(String error))) {
+        if (event instanceof DeliveryEvent.Recorded(WriteResult.Failed(String error))
+                && notDurable.occurred()) {
             warn(key, plan.selection(), attempts)
                     .addKeyValue("err", error)
                     .log(
