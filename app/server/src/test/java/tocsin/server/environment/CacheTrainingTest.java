@@ -57,7 +57,7 @@ class CacheTrainingTest {
         for (String directory : List.of("tools", "lib", "jre/bin")) {
             Files.createDirectories(home.resolve(directory));
         }
-        for (String file : List.of("tocsin", "tools/collector.sh")) {
+        for (String file : List.of("tocsin", "tools/collector.sh", "tools/compiler.sh")) {
             Files.copy(Path.of(System.getProperty("tocsin.root"), file), home.resolve(file));
         }
         Files.createFile(home.resolve("lib/server.jar"));

@@ -1,0 +1,43 @@
+# shellcheck shell=sh disable=SC2034 # its callers read the results
+# Sourced by the launcher and the container's entry point. It uses only POSIX shell builtins.
+
+# Sets $millicores to the lowest CPU limit of this process's control group and its parents. It stays empty without a limit.
+# The argument is the root of the file system, for tests.
+find_cpu_limit() {
+  millicores=
+  [ ! -r "$1/proc/self/cgroup" ] || while IFS=: read -r _ controllers path; do
+    case ,$controllers, in
+    ,,) mount=$1/sys/fs/cgroup ;;
+    *,cpu,*) mount=$1/sys/fs/cgroup/cpu ;;
+    *) continue ;;
+    esac
+    # A container may see its own group at the mount point, whatever its path is.
+    while note_cpu_limit "$mount$path" && [ -n "$path" ]; do path=${path%/*}; done
+  done <"$1/proc/self/cgroup"
+}
+
+note_cpu_limit() { # the folder of a control group
+  quota='' period=
+  if [ -r "$1/cpu.max" ]; then
+    read -r quota period <"$1/cpu.max" || true
+  elif [ -r "$1/cpu.cfs_quota_us" ]; then
+    { read -r quota <"$1/cpu.cfs_quota_us" && read -r period <"$1/cpu.cfs_period_us"; } || true
+  fi
+  # Without a limit, the quota is "max" or -1.
+  case $quota:$period in *[!0-9:]* | :* | *: | *:0*) return 0 ;; esac
+  limit=$((quota * 1000 / period))
+  if [ -z "$millicores" ] || [ $limit -lt "$millicores" ]; then millicores=$limit; fi
+}
+
+# Sets $compiler to the options for the CPU limit, unless the user has chosen a compiler. Under a small limit, the optimizing
+# compiler takes its time from the start and the first pages. It pays with many samples, so a member that had much data in its
+# last run keeps it. Call choose_collector first, which sets $used_mib.
+choose_compiler() {
+  compiler=
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${TOCSIN_JAVA_OPTS:-}; do
+    case $option in -XX:TieredStopAtLevel=* | -XX:[+-]TieredCompilation | -XX:CompilationMode=*) return ;; esac
+  done
+  find_cpu_limit "${1:-}"
+  case ${used_mib:-} in '' | *[!0-9]*) ;; *) [ "$used_mib" -lt 192 ] || return 0 ;; esac
+  if [ -n "$millicores" ] && [ "$millicores" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
+}
