@@ -21,8 +21,8 @@ public record Claim(
     /// A copy that wins against concurrent requests for the same flush. Their epoch is one higher
     /// if this holder also had the previous lease. The lease of a later flush still wins, because
     /// it has the newer alerts in doubt.
-    Claim inUse() {
-        return new Claim(version, epoch + 2, holder, until, inDoubt);
+    Claim inUse(Instant newEnd) {
+        return new Claim(version, epoch + 2, holder, newEnd, inDoubt);
     }
 
     /// A copy that expires at `at`, with other alerts in doubt.

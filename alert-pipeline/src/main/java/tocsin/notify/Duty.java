@@ -2,25 +2,35 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
+import tocsin.cluster.RendezvousHash;
 import tocsin.loop.EventLoop;
 import tocsin.notify.DutySchema.Shift;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /// Tracks which members are ready to send. A member that is still synchronizing, or has another
-/// routing tree during a rollout, may never flush a group, so no peer waits for it. Confined to the
-/// loop of its map.
+/// routing tree during a rollout, may never flush a group, so no peer waits for it. Nor does one
+/// wait for a member that is not steady: one that is still slow after its start, or keeps coming
+/// and going. Confined to the loop of its map.
 public final class Duty implements Peers {
+    /// How long a member that starts slowly stays out of the order. Higher leaves more work to
+    /// peers that may be just as slow; lower gives pages to a process that is still warming up.
+    private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(1);
+
+    private static final Duration WARM_UP_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Peers peers;
     private final ReplicatedMap<String, Shift> statuses;
     private final EventLoop loop;
     private Shift status;
+    private boolean warm;
 
     /// Announces this member as not ready.
     public Duty(
@@ -32,20 +42,36 @@ public final class Duty implements Peers {
         write(status);
     }
 
-    /// Announces this member as ready, except while its clock is wrong.
+    /// Announces this member as ready once it keeps up with its peers, except while its clock is
+    /// wrong.
     public void begin() {
-        announce();
+        warmUp(loop.monotonicNanos());
         // The announcement expires, and a member without one counts as ready.
         watch(() ->
                 loop.surely(() -> {
-                    if (statuses.get(self()).map(Shift::begun).orElse(true) == hasWrongClock()) {
+                    if (statuses.get(self()).map(Shift::begun).orElse(true) != isReady()) {
                         announce();
                     }
                 }));
     }
 
+    private void warmUp(long startNanos) {
+        warm =
+                backlog().compareTo(ClusterTiming.DEFAULT.ackTimeout()) <= 0
+                        || loop.monotonicNanos() - startNanos >= LONGEST_WARM_UP.toNanos();
+        if (warm) {
+            announce();
+        } else {
+            loop.after(WARM_UP_CHECK_INTERVAL, () -> warmUp(startNanos));
+        }
+    }
+
+    private boolean isReady() {
+        return warm && !hasWrongClock();
+    }
+
     private void announce() {
-        write(new Shift(!hasWrongClock(), loop.now(), status.routes()));
+        write(new Shift(isReady(), loop.now(), status.routes()));
     }
 
     /// Announces a new routing tree.
@@ -80,6 +106,28 @@ public final class Duty implements Peers {
             }
         }
         return ready;
+    }
+
+    /// A member that is not ready comes last, unless no member is.
+    @Override
+    public int rank(String key) {
+        List<String> order = telling();
+        order.removeIf(this::isFlapping);
+        if (isReady()) {
+            return RendezvousHash.rank(order, self(), key);
+        }
+        order.remove(self());
+        return order.isEmpty() && !hasWrongClock()
+                ? RendezvousHash.rank(live(), self(), key)
+                : order.size();
+    }
+
+    /// A slow peer may not have read this member's announcement yet.
+    @Override
+    public boolean isRankAgreed() {
+        Duration lag =
+                live().stream().map(this::lag).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+        return status.begun() && !loop.now().isBefore(status.since().plus(lag.multipliedBy(2)));
     }
 
     private boolean isReadyWithSameRoutes(Shift other) {
@@ -139,6 +187,21 @@ public final class Duty implements Peers {
     @Override
     public boolean isStarting(String peer) {
         return peers.isStarting(peer);
+    }
+
+    @Override
+    public Duration lag(String peer) {
+        return peers.lag(peer);
+    }
+
+    @Override
+    public Duration backlog() {
+        return peers.backlog();
+    }
+
+    @Override
+    public boolean isFlapping(String peer) {
+        return peers.isFlapping(peer);
     }
 
     @Override

@@ -3,6 +3,7 @@ package tocsin.notify;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 
+import java.time.Duration;
 import java.util.List;
 
 /// The cluster as delivery sees it: the live members, and which of them are ready to send.
@@ -23,6 +24,11 @@ public interface Peers extends ClusterView {
     default int rank(String key) {
         List<String> ready = telling();
         return hasWrongClock() ? ready.size() : RendezvousHash.rank(ready, self(), key);
+    }
+
+    /// Whether the peers can be expected to agree with this member on [#rank].
+    default boolean isRankAgreed() {
+        return true;
     }
 
     /// Whether a member has just become ready to send, or is about to. Delivery no longer depends
@@ -81,6 +87,21 @@ public interface Peers extends ClusterView {
             @Override
             public boolean isStarting(String peer) {
                 return cluster.isStarting(peer);
+            }
+
+            @Override
+            public Duration lag(String peer) {
+                return cluster.lag(peer);
+            }
+
+            @Override
+            public Duration backlog() {
+                return cluster.backlog();
+            }
+
+            @Override
+            public boolean isFlapping(String peer) {
+                return cluster.isFlapping(peer);
             }
 
             @Override

@@ -16,6 +16,7 @@ import tocsin.replica.WriteResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,15 @@ import java.util.function.Function;
 /// This member's use of the replicated map `claims`. A lease is written even without peers: after a
 /// crash it shows which alerts may have been sent. Confined to the loop of its map.
 final class SendLeases {
+    /// A holder waits for its replies, sends, and replicates the log entry, each at its own pace.
+    private static final int ROUND_TRIPS_TO_RECORD = 3;
+
+    /// The longest wait of a slow member for its replies. Higher delays pages while all members are
+    /// far behind; lower repeats them.
+    private static final int PEER_TIMEOUTS_WHEN_SLOW = 8;
+
+    private static final Duration LONGEST_WAIT_FOR_STATE = Duration.ofMinutes(5);
+
     private final ReplicatedMap<LogKey, Claim> map;
     private final NotificationLog log;
     private final Peers peers;
@@ -82,27 +92,63 @@ final class SendLeases {
     /// @param since when the notification became due
     PeerWaitPolicy policy(LogKey key, Instant since, Duration minorityHold) {
         int rank = rank(key);
-        Optional<PeerWait.LeaseHeld> held =
-                ofLivePeer(key)
-                        .filter(lease -> lease.until().isAfter(loop.now()))
-                        .filter(lease -> !Instants.isFromFuture(lease.until(), loop.now()))
-                        .map(lease -> new PeerWait.LeaseHeld(lease.holder(), lease.until()));
         return new PeerWaitPolicy(
                 timing,
                 peers.isStandby(),
-                peers.isInformed() && !yields(since, rank),
+                !awaitsState(since) && !yields(since, rank),
                 peers.isInMajority(),
                 rank,
-                held,
+                ofLivePeer(key).flatMap(lease -> held(key, lease)),
                 minorityHold);
     }
 
-    /// A member that has stalled cannot trust its log or a lease, so it leaves the notification to
-    /// its peers. They may be stalling too, so it does that only until one has had a whole turn.
+    /// Each wait for the peers' state is bounded, but pauses and joins can keep starting new ones.
+    private boolean awaitsState(Instant since) {
+        return !peers.isInformed() && loop.now().isBefore(since.plus(LONGEST_WAIT_FOR_STATE));
+    }
+
+    /// Whether this member reads its peers' replies too late to judge that they are missing.
+    private boolean isSlow() {
+        return peers.backlog().compareTo(timing.ackTimeout()) > 0;
+    }
+
+    /// A peer that keeps up does not wait for a member that is far behind, so that member leaves
+    /// the notification to it. The peer may be unable to send, so this lasts only for its turn.
     private boolean yields(Instant since, int rank) {
-        return peers.hasStalled()
-                && peers.live().size() > 1
-                && loop.now().isBefore(since.plus(timing.peerTimeout().multipliedBy(rank + 2L)));
+        Duration farBehind = timing.pauseThreshold();
+        if (peers.backlog().compareTo(farBehind) < 0
+                || !loop.now().isBefore(since.plus(timing.peerTimeout().multipliedBy(rank + 2L)))) {
+            return false;
+        }
+        return peers.telling().stream()
+                .anyMatch(peer -> isLivePeer(peer) && peers.lag(peer).compareTo(farBehind) < 0);
+    }
+
+    /// For a slow member, a lease lasts longer: its renewal or log entry may still be on the way.
+    /// Empty if the lease has ended.
+    private Optional<PeerWait.LeaseHeld> held(LogKey key, Claim lease) {
+        Instant until = lease.until();
+        if (isSlow() && unrecorded(key).isPresent()) {
+            Duration roundTrip = peers.lag(lease.holder()).plus(peers.backlog());
+            until = until.plus(roundTrip.multipliedBy(ROUND_TRIPS_TO_RECORD));
+        }
+        if (!until.isAfter(loop.now()) || Instants.isFromFuture(lease.until(), loop.now())) {
+            return Optional.empty();
+        }
+        return Optional.of(new PeerWait.LeaseHeld(lease.holder(), until));
+    }
+
+    /// How long a lease request waits for slow peers. Two members send the same notification only
+    /// if both stop waiting, and the package's documentation shows why at most one does.
+    private Duration replyLimit(LogKey key) {
+        if (isSlow()) {
+            return timing.peerTimeout().multipliedBy(PEER_TIMEOUTS_WHEN_SLOW);
+        }
+        boolean takesOver = ofLivePeer(key).isPresent() && unrecorded(key).isPresent();
+        if (rank(key) == 0 && peers.isRankAgreed() && !takesOver) {
+            return Duration.ZERO;
+        }
+        return Collections.min(List.of(timing.pauseThreshold(), timing.peerTimeout()));
     }
 
     /// The keys whose last lease was not followed by a notification log entry.
@@ -157,11 +203,12 @@ final class SendLeases {
                         peers.self(),
                         loop.now().plus(timing.leaseDuration()),
                         inDoubt);
-        return map.write(key, lease).thenApply(written -> result(key, written));
+        return map.write(key, lease, replyLimit(key)).thenApply(written -> result(key, written));
     }
 
     private LeaseResult result(LogKey key, WriteResult written) {
-        Optional<Claim> winner = ofLivePeer(key);
+        // If the winner has left since, others may have lost to it too, so all must ask again.
+        Optional<Claim> winner = map.get(key).filter(lease -> !isOwn(lease));
         if (winner.isPresent()) {
             return new LeaseResult.HeldByPeer(winner.get().holder());
         }
@@ -181,7 +228,8 @@ final class SendLeases {
         map.get(key)
                 .filter(this::isOwn)
                 .filter(this::hasTimedOut)
-                .ifPresent(lease -> map.put(key, lease.inUse()));
+                .ifPresent(lease ->
+                        map.put(key, lease.inUse(loop.now().plus(timing.leaseDuration()))));
     }
 
     private boolean hasTimedOut(Claim lease) {

@@ -4,21 +4,25 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.replica.WriteResult;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// Tracks a write, or a batch of writes, until the local disk and the peers have answered. Confined
 /// to the loop of the map.
 final class Confirmation {
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
     private final CompletableFuture<WriteResult> result = new CompletableFuture<>();
-    private final long deadlineNanos;
     private final boolean awaitsAllPeers;
+    private final List<Asked> asked = new ArrayList<>(2);
+    private long deadlineNanos;
+    private Predicate<String> isWorthWaitingFor = _ -> false;
     private @Nullable Exception diskError;
     private boolean durable;
     private boolean replicated;
     private boolean timedOut;
     private boolean plainAck;
-    private int asked;
     private int pending;
 
     Confirmation(long deadlineNanos, boolean awaitsAllPeers) {
@@ -42,10 +46,20 @@ final class Confirmation {
     }
 
     /// Registers a peer that must acknowledge this many keys. Call it before the disk answers.
-    Asked asked(int keys) {
-        asked++;
+    Asked asked(String peer, int keys) {
+        var next = new Asked(peer, keys);
+        asked.add(next);
         pending++;
-        return new Asked(keys);
+        return next;
+    }
+
+    /// Goes on waiting after the deadline while a peer that has not answered passes a test.
+    void waitLongerFor(Predicate<String> peers) {
+        isWorthWaitingFor = peers;
+    }
+
+    void postpone(long nanos) {
+        deadlineNanos += nanos;
     }
 
     void durable() {
@@ -61,9 +75,11 @@ final class Confirmation {
 
     /// The outstanding acknowledgements of one peer.
     final class Asked {
+        private final String peer;
         private int left;
 
-        private Asked(int keys) {
+        private Asked(String peer, int keys) {
+            this.peer = peer;
             this.left = keys;
         }
 
@@ -93,6 +109,9 @@ final class Confirmation {
     /// confirmed.
     boolean expire(long nowNanos) {
         if (!isOpen() || nowNanos - deadlineNanos < 0) {
+            return false;
+        }
+        if (asked.stream().anyMatch(each -> each.left > 0 && isWorthWaitingFor.test(each.peer))) {
             return false;
         }
         timedOut = true;
@@ -125,7 +144,7 @@ final class Confirmation {
     }
 
     private WriteResult.Reason reason() {
-        if (asked == 0) {
+        if (asked.isEmpty()) {
             return WriteResult.Reason.NO_PEERS;
         }
         return pending == 0 ? WriteResult.Reason.PEERS_FAILED : WriteResult.Reason.TIMEOUT;

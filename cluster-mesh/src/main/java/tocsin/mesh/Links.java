@@ -34,6 +34,12 @@ public interface Links {
         return 0;
     }
 
+    /// Whether a peer's address has accepted a connection that is still open. A slow peer does so
+    /// long before it is among the [#peers]. Thread-safe.
+    default boolean isConnecting() {
+        return false;
+    }
+
     /// The local health score: 0 while all responses arrive in time.
     default int unwell() {
         return 0;

@@ -9,7 +9,6 @@ import org.slf4j.LoggerFactory;
 import tocsin.durable.NotDurableException;
 import tocsin.durable.RecordLog;
 import tocsin.loop.EventLoop;
-import tocsin.loop.Heartbeat;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Versioned;
@@ -50,7 +49,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// delays clients while a live peer is stuck; lower lets a slow peer serve an older value.
     private static final int READ_AFTER_WRITE_TIMEOUTS = 10;
 
-    /// The ticks between the beats of a [Heartbeat].
+    /// The ticks between the beats of the [PauseCounter].
     private static final int HEARTBEAT_TICKS = 4;
 
     private final MapSchema<K, V> schema;
@@ -68,7 +67,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private volatile boolean opened;
     private boolean closed;
     private final long openedNanos;
-    private final Heartbeat pauseDetector;
+    private long handledPauses;
     private final StallDetector stalls;
     private boolean informed = true;
     private long tickOrigin;
@@ -82,8 +81,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     ///
     /// @param lastAlive when this member last ran, in epoch milliseconds; 0 if unknown
     /// @param restoredFrom when the backup was taken, after a restore
-    /// @param informed called when a map has received the state of all peers, or has recovered from
-    ///   a stall
+    /// @param health shared by the maps of one loop, like `pauses`
+    /// @param informed called when a map has received the state of all peers
     record Shared(
             Links links,
             HybridClock clock,
@@ -92,13 +91,16 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             MeshTiming timing,
             long lastAlive,
             Optional<Instant> restoredFrom,
+            PeerHealth health,
+            PauseCounter pauses,
             Runnable informed) {}
 
     MapReplica(MapSchema<K, V> schema, EventLoop loop, RecordLog log, Shared with) {
         this.schema = schema;
         this.loop = loop;
         this.openedNanos = loop.monotonicNanos();
-        this.pauseDetector = new Heartbeat(loop);
+        with.pauses().beat();
+        this.handledPauses = with.pauses().count();
         this.stalls = new StallDetector(loop, with.timing());
         this.with = with;
         this.metrics = with.metrics();
@@ -198,15 +200,25 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public CompletionStage<WriteResult> write(K key, V value) {
-        if (schema.isRefusedWithoutDisk()) {
-            return writeAhead(List.of(Map.entry(key, value)))
-                    .thenCompose(first -> result(key, first));
-        }
-        store.write(key, value);
-        return result(key, replicate(List.of(key)));
+        return write(key, value, Duration.ZERO);
     }
 
-    private CompletionStage<WriteResult> result(K key, Confirmation first) {
+    @Override
+    public CompletionStage<WriteResult> write(K key, V value, Duration limit) {
+        if (schema.isRefusedWithoutDisk()) {
+            return writeAhead(List.of(Map.entry(key, value)))
+                    .thenCompose(first -> result(key, first, limit));
+        }
+        store.write(key, value);
+        return result(key, replicate(List.of(key)), limit);
+    }
+
+    private CompletionStage<WriteResult> result(K key, Confirmation first, Duration limit) {
+        long endNanos = loop.monotonicNanos() + limit.toNanos();
+        first.waitLongerFor(peer ->
+                loop.monotonicNanos() - endNanos < 0
+                        && with.health().lag(peer).compareTo(limit) < 0
+                        && !with.health().isSilent(peer));
         if (!schema.isContended()) {
             return first.result();
         }
@@ -327,10 +339,13 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
     }
 
-    void received(String from, Frame frame) {
+    /// @param arrivedNanos when the frame reached this process
+    void received(String from, Frame frame, long arrivedNanos) {
         if (closed) {
             return;
         }
+        with.pauses().beat();
+        with.health().reads(arrivedNanos);
         PeerDeltaQueue<K> queue = queues.of(from);
         if (queue != null
                 && !(frame instanceof Frame.NotOpen)
@@ -341,21 +356,17 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         switch (frame) {
             case Frame.Delta delta -> receive(from, delta);
             case Frame.Ack ack -> {
-                queues.acknowledged(from, ack, false);
+                queues.acknowledged(from, ack, false, arrivedNanos);
                 queues.pump(from, store::encoded);
             }
             case Frame.ConflictReply reply -> {
                 merge(from, reply.winners(), new ArrayList<>());
-                queues.acknowledged(from, reply.ack(), true);
+                queues.acknowledged(from, reply.ack(), true, arrivedNanos);
                 queues.pump(from, store::encoded);
             }
             case Frame.Root root -> {
-                with.skews().observe(from, root.wallMillis(), loop);
                 if (antiEntropy.received(from, root)) {
                     metrics.repairs.labelValues(schema.name()).inc();
-                }
-                if (root.answer() && stalls.confirmedBy(from)) {
-                    with.informed().run();
                 }
                 isInformed();
             }
@@ -364,6 +375,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
             case Frame.Want want -> antiEntropy.received(from, want);
             case Frame.Pull pull -> antiEntropy.received(from, pull);
             case Frame.Pulled reply -> {
+                with.health().replied(from, 0);
                 if (queue != null && rounds.awaits(from, reply.number())) {
                     pulled(from, queue, reply);
                 }
@@ -384,20 +396,18 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         merge(from, reply.entries(), new ArrayList<>());
         if (rounds.advance(from, reply, antiEntropy.received(from, reply))) {
             queue.stateReceived();
-            if (stalls.confirmedBy(from)) {
-                with.informed().run();
-            }
             isInformed();
         }
     }
 
     /// A peer of a release up to 0.5.0 is awaited until the digests are equal.
     private void fetchAwaitedState() {
-        var peers = new TreeSet<>(stalls.awaited());
+        var peers = new TreeSet<String>();
         if (!isInformed()) {
             peers.addAll(queues.awaited());
         }
         peers.removeIf(peer -> !with.links().supports(peer, Mesh.REPAIR_ROUNDS));
+        peers.forEach(with.health()::asked);
         rounds.runWith(peers);
     }
 
@@ -515,11 +525,15 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// Whether the initial state of all peers has arrived or timed out.
     boolean isInformed() {
         boolean before = informed;
-        informed = !schema.isAwaited() || (!pauseDetector.isMissed() && queues.areStatesReceived());
+        informed = !schema.isAwaited() || (!wasPaused() && queues.areStatesReceived());
         if (informed && !before) {
             with.informed().run();
         }
         return informed;
+    }
+
+    private boolean wasPaused() {
+        return with.pauses().count() != handledPauses;
     }
 
     boolean isStarting(String peer) {
@@ -545,15 +559,15 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     private void maintain(long tick) {
-        if (schema.isAwaited() && pauseDetector.isMissed()) {
+        with.pauses().beat();
+        if (schema.isAwaited() && wasPaused()) {
+            handledPauses = with.pauses().count();
             queues.livePeers().forEach(rounds::end);
             queues.resyncAll().forEach(antiEntropy::begin);
         }
-        pauseDetector.beat();
-        if (schema.isContended() && stalls.beat(queues.livePeers())) {
-            with.informed().run();
+        if (schema.isContended()) {
+            excuse(stalls.beat());
         }
-        stalls.awaited().forEach(antiEntropy::begin);
         fetchAwaitedState();
         store.tick();
         giveUp(loop.monotonicNanos());
@@ -563,16 +577,23 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         queues.dueForComparison(tick, store.size() == 0).forEach(antiEntropy::begin);
     }
 
+    /// A loop that has stalled may not have read its peers' replies, so no wait counts that time.
+    private void excuse(long stallNanos) {
+        if (stallNanos > 0) {
+            waiting.forEach(confirmation -> confirmation.postpone(stallNanos));
+            with.health().stalled(stallNanos);
+        }
+    }
+
     /// Completes the writes that no peer confirmed in time.
     private void giveUp(long now) {
-        while (!waiting.isEmpty()) {
-            Confirmation oldest = waiting.element();
-            if (oldest.expire(now)) {
+        for (int left = waiting.size(); left > 0; left--) {
+            Confirmation next = waiting.remove();
+            if (next.expire(now)) {
                 metrics.unconfirmed.labelValues(schema.name()).inc();
-            } else if (oldest.isOpen()) {
-                return;
+            } else if (next.isOpen()) {
+                waiting.add(next);
             }
-            waiting.remove();
         }
     }
 

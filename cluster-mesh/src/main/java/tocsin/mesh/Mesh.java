@@ -49,6 +49,8 @@ public final class Mesh implements Replication, AutoCloseable {
     private final MeshMetrics metrics;
     private final Skews skews;
     private final Map<String, MapReplica<?, ?>> replicas = new ConcurrentHashMap<>();
+    private final Map<EventLoop, PeerHealth> health = new ConcurrentHashMap<>();
+    private final Map<EventLoop, PauseCounter> pauses = new ConcurrentHashMap<>();
     private final CompletableFuture<Long> firstOpened = new CompletableFuture<>();
     private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
 
@@ -109,6 +111,8 @@ public final class Mesh implements Replication, AutoCloseable {
                             timing,
                             logs.lastAlive(),
                             logs.restoredFrom(),
+                            health(owner),
+                            pauses.computeIfAbsent(owner, PauseCounter::new),
                             () -> informed(owner));
             var replica = new MapReplica<>(schema, owner, logs.open(schema.name()), shared);
             if (replicas.putIfAbsent(schema.name(), replica) != null) {
@@ -176,7 +180,13 @@ public final class Mesh implements Replication, AutoCloseable {
             } else if (replica == null) {
                 metrics.refused.labelValues("map").inc();
             } else {
-                on(replica, () -> replica.received(from, frame));
+                if (frame instanceof Frame.Root root) {
+                    // A wait in the queue of a busy loop would look like a peer's clock being
+                    // behind.
+                    skews.observe(from, root.wallMillis(), replica.loop());
+                }
+                long arrivedNanos = replica.loop().monotonicNanos();
+                on(replica, () -> replica.received(from, frame, arrivedNanos));
             }
         } catch (IllegalArgumentException e) {
             metrics.refused.labelValues("frame").inc();
@@ -193,9 +203,9 @@ public final class Mesh implements Replication, AutoCloseable {
         }
     }
 
-    /// Whether a loop's maps have the state that each peer joined with. Until then, for at most
-    /// five seconds, one map may contradict another, so callers should not act on them. Call it on
-    /// that loop.
+    /// Whether a loop's maps have the state that each peer joined with. Until then, one map may
+    /// contradict another, so callers should not act on them. That lasts at most five seconds, or
+    /// five minutes after this member's own start. Call it on that loop.
     public boolean isInformed(EventLoop owner) {
         for (MapReplica<?, ?> replica : replicas.values()) {
             if (replica.loop().equals(owner) && !replica.isInformed()) {
@@ -223,6 +233,11 @@ public final class Mesh implements Replication, AutoCloseable {
             }
         }
         return false;
+    }
+
+    /// How the peers respond to a loop's maps. Use the result on that loop.
+    PeerHealth health(EventLoop owner) {
+        return health.computeIfAbsent(owner, PeerHealth::new);
     }
 
     boolean hasWrongClock() {

@@ -3,6 +3,7 @@ package tocsin.mesh;
 import tocsin.cluster.ClusterView;
 import tocsin.loop.EventLoop;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,6 +58,21 @@ public final class MeshClusterView implements ClusterView {
     @Override
     public boolean hasStalled() {
         return mesh.hasStalled(loop);
+    }
+
+    @Override
+    public Duration lag(String peer) {
+        return mesh.health(loop).lag(peer);
+    }
+
+    @Override
+    public Duration backlog() {
+        return mesh.health(loop).backlog();
+    }
+
+    @Override
+    public boolean isFlapping(String peer) {
+        return mesh.health(loop).isFlapping(peer);
     }
 
     @Override

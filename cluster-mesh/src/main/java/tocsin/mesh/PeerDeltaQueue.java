@@ -42,6 +42,7 @@ final class PeerDeltaQueue<K> {
     private Map<K, List<Confirmation.Asked>> inFlight = Map.of();
     private List<byte[]> delta = List.of();
     private long number;
+    private long firstSentAtNanos;
     private long sentAtNanos;
     private long behindSinceNanos;
     private int backoff = 1;
@@ -52,6 +53,7 @@ final class PeerDeltaQueue<K> {
     private long metAtNanos;
     private long lostAtNanos;
     private Sync sync = Sync.AWAITED;
+    private boolean hadState;
     private boolean isRepairing;
     private OptionalLong rejectedAtNanos = OptionalLong.empty();
 
@@ -154,6 +156,7 @@ final class PeerDeltaQueue<K> {
     /// This member has all entries of the peer.
     void stateReceived() {
         sync = Sync.RECEIVED;
+        hadState = true;
     }
 
     void peerStarting(long nowNanos) {
@@ -175,6 +178,11 @@ final class PeerDeltaQueue<K> {
     /// Whether the state that the peer joined with has arrived, or the wait has timed out.
     boolean isStateReceived(long nowNanos) {
         return sync != Sync.AWAITED || nowNanos - metAtNanos >= SYNC_TIMEOUT.toNanos();
+    }
+
+    /// Whether this process has never received the peer's state, although the peer could send it.
+    boolean lacksFirstState() {
+        return sync == Sync.AWAITED && !hadState;
     }
 
     /// Notes the size of the copy that the peer has reported.
@@ -228,6 +236,7 @@ final class PeerDeltaQueue<K> {
         isRepairing = repairs.size() < pendingRepairs;
         delta = entries;
         number++;
+        firstSentAtNanos = nowNanos;
         sentAtNanos = nowNanos;
         if (entries.isEmpty()) {
             acknowledged(number, true, true, nowNanos);
@@ -244,6 +253,11 @@ final class PeerDeltaQueue<K> {
 
     long number() {
         return number;
+    }
+
+    /// How long the delta with this number has been in flight; 0 if it is not.
+    long inFlightNanos(long delta, long nowNanos) {
+        return delta == number && !inFlight.isEmpty() ? nowNanos - firstSentAtNanos : 0;
     }
 
     /// Handles an acknowledgement. Unless it is `whole`, the writes do not count as replicated.
@@ -263,8 +277,11 @@ final class PeerDeltaQueue<K> {
     }
 
     /// Returns the delta in flight if its retry is due. Later changes wait for the next delta.
-    List<byte[]> again(long nowNanos, long afterNanos) {
-        if (inFlight.isEmpty() || nowNanos - sentAtNanos < backoff * afterNanos) {
+    ///
+    /// @param longestNanos the limit of the backoff
+    List<byte[]> again(long nowNanos, long afterNanos, long longestNanos) {
+        long pause = Math.min(backoff * afterNanos, longestNanos);
+        if (inFlight.isEmpty() || nowNanos - sentAtNanos < pause) {
             return List.of();
         }
         backoff = Math.min(2 * backoff, MAX_BACKOFF);

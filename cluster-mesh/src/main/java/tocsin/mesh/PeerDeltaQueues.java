@@ -26,6 +26,15 @@ final class PeerDeltaQueues<K> {
     private static final int RARER = 4;
     private static final int RARER_IF_EMPTY = 24;
 
+    /// How long after opening a map a member waits for the first state of peers that are replying.
+    /// Higher leaves a starved cluster with fewer senders; lower lets a member with an empty disk
+    /// notify what its peers have sent or silenced.
+    private static final Duration FIRST_SYNC_TIMEOUT = Duration.ofMinutes(5);
+
+    /// A short partition drops no member, so only a retry resumes replication after it. Higher
+    /// repeats more notifications then; lower sends more to a peer that is stuck.
+    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofSeconds(2);
+
     private final String map;
 
     /// Whether a missing acknowledgement is a fault. Older members may not have this map.
@@ -37,13 +46,16 @@ final class PeerDeltaQueues<K> {
     private final Links links;
     private final MeshTiming timing;
     private final MeshMetrics metrics;
+    private final PeerHealth health;
+    private final long openedNanos;
     private final Map<String, PeerDeltaQueue<K>> live = new TreeMap<>();
     private final Map<String, PeerDeltaQueue<K>> gone = new LinkedHashMap<>();
 
     /// The peers with queued changes, which are few in a large cluster.
     private final Set<String> busy = new TreeSet<>();
 
-    /// Members that sent data before membership reported them, and when they first did.
+    /// Members that sent data before membership reported them, and when they first did. An entry
+    /// outlasts the wait, so that a dropped peer which keeps sending is awaited only once.
     private final Map<String, Long> unannounced = new LinkedHashMap<>();
 
     private Relay relay;
@@ -56,6 +68,8 @@ final class PeerDeltaQueues<K> {
         this.links = with.links();
         this.timing = with.timing();
         this.metrics = with.metrics();
+        this.health = with.health();
+        this.openedNanos = loop.monotonicNanos();
         this.relay = new Relay(links.self(), List.of(links.self()));
     }
 
@@ -79,7 +93,7 @@ final class PeerDeltaQueues<K> {
                 keys.forEach(key -> enqueue(peer, key));
             } else if (queue != null) {
                 busy.add(peer);
-                Confirmation.Asked asked = confirmation.asked(keys.size());
+                Confirmation.Asked asked = confirmation.asked(peer, keys.size());
                 for (K key : keys) {
                     if (queue.add(key, asked, loop.monotonicNanos())) {
                         metrics.dropped.labelValues(map).inc();
@@ -140,13 +154,17 @@ final class PeerDeltaQueues<K> {
     private void send(String peer, PeerDeltaQueue<K> queue, List<byte[]> delta) {
         if (!delta.isEmpty()) {
             metrics.sent.labelValues(map).inc(delta.size());
+            if (known) {
+                health.asked(peer);
+            }
             links.send(peer, Frame.encode(new Frame.Delta(map, queue.number(), delta)));
         }
     }
 
-    void acknowledged(String peer, Frame.Ack ack, boolean reportsConflicts) {
+    void acknowledged(String peer, Frame.Ack ack, boolean reportsConflicts, long arrivedNanos) {
         PeerDeltaQueue<K> queue = live.get(peer);
         if (queue != null) {
+            health.replied(peer, queue.inFlightNanos(ack.number(), arrivedNanos));
             queue.acknowledged(ack.number(), ack.whole(), reportsConflicts, loop.monotonicNanos());
         }
     }
@@ -155,10 +173,7 @@ final class PeerDeltaQueues<K> {
     void sendAgain() {
         for (String peer : busy) {
             PeerDeltaQueue<K> queue = live.get(peer);
-            List<byte[]> delta =
-                    queue == null
-                            ? List.of()
-                            : queue.again(loop.monotonicNanos(), timing.repeatAfter().toNanos());
+            List<byte[]> delta = queue == null ? List.of() : dueRetry(peer, queue);
             if (queue != null && !delta.isEmpty()) {
                 metrics.repeated.labelValues(map).inc();
                 if (known && queue.isStuck()) {
@@ -167,6 +182,20 @@ final class PeerDeltaQueues<K> {
                 send(peer, queue, delta);
             }
         }
+    }
+
+    /// A retry would only add to the work of a slow peer, so it waits for a round trip first.
+    private List<byte[]> dueRetry(String peer, PeerDeltaQueue<K> queue) {
+        long lag = health.lag(peer).plus(health.backlog()).toNanos();
+        return queue.again(
+                loop.monotonicNanos(),
+                Math.max(lag, timing.repeatAfter().toNanos()),
+                known
+                        ? Math.clamp(
+                                lag,
+                                LONGEST_RETRY_PAUSE.toNanos(),
+                                PeerDeltaQueue.SYNC_TIMEOUT.toNanos())
+                        : Long.MAX_VALUE);
     }
 
     /// The peers to compare digests with in this tick. In each pair, the member with the lower name
@@ -204,6 +233,7 @@ final class PeerDeltaQueues<K> {
     List<String> peersChanged() {
         Set<String> now = new HashSet<>();
         links.peers().forEach(peer -> now.add(peer.name()));
+        health.peersChanged(now);
         for (String peer : List.copyOf(live.keySet())) {
             PeerDeltaQueue<K> queue = now.contains(peer) ? null : live.remove(peer);
             if (queue != null) {
@@ -262,7 +292,7 @@ final class PeerDeltaQueues<K> {
 
     /// Whether nothing is to be sent or awaited until the next regular comparison.
     boolean areIdle() {
-        return busy.isEmpty() && unannounced.isEmpty() && (live.isEmpty() || areInStep());
+        return busy.isEmpty() && !awaitsUnannounced() && (live.isEmpty() || areInStep());
     }
 
     /// Notes a message from a peer. One that is not yet reported as live may have more state.
@@ -270,31 +300,53 @@ final class PeerDeltaQueues<K> {
         PeerDeltaQueue<K> queue = live.get(peer);
         if (queue != null && news) {
             queue.learned();
-        } else if (queue == null && unannounced.size() < KEPT) {
+        } else if (queue == null) {
             unannounced.putIfAbsent(peer, loop.monotonicNanos());
+            if (unannounced.size() > KEPT) {
+                unannounced.remove(unannounced.keySet().iterator().next());
+            }
         }
+    }
+
+    private boolean awaitsUnannounced() {
+        for (long since : unannounced.values()) {
+            if (loop.monotonicNanos() - since < PeerDeltaQueue.SYNC_TIMEOUT.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the initial state of all peers has arrived or timed out; in a large cluster, that of
     /// several.
     boolean areStatesReceived() {
         long now = loop.monotonicNanos();
-        long timeout = PeerDeltaQueue.SYNC_TIMEOUT.toNanos();
-        if (!unannounced.isEmpty()) {
-            unannounced.values().removeIf(since -> now - since >= timeout);
-        }
         boolean synced = true;
-        for (PeerDeltaQueue<K> queue : live.values()) {
-            synced &= queue.isStateReceived(now);
+        for (Map.Entry<String, PeerDeltaQueue<K>> peer : live.entrySet()) {
+            synced &= !isAwaited(peer.getKey(), peer.getValue(), now);
         }
-        return unannounced.isEmpty() && (synced || (!relay.isSmall() && areInStep()));
+        return !awaitsUnannounced() && (synced || (!relay.isSmall() && areInStep()));
+    }
+
+    /// A member that has just started may know nothing, so it waits for as long as the peer
+    /// replies.
+    private boolean isAwaited(String peer, PeerDeltaQueue<K> queue, long now) {
+        if (!queue.isStateReceived(now)) {
+            return true;
+        }
+        return queue.lacksFirstState()
+                && now - openedNanos < FIRST_SYNC_TIMEOUT.toNanos()
+                && relay.isSmall()
+                && links.supports(peer, Mesh.REPAIR_ROUNDS)
+                && !health.isSilent(peer);
     }
 
     /// The peers whose initial state is awaited. A large cluster waits for equal digests instead.
     List<String> awaited() {
         return live.entrySet().stream()
                 .filter(each ->
-                        relay.isSmall() && !each.getValue().isStateReceived(loop.monotonicNanos()))
+                        relay.isSmall()
+                                && isAwaited(each.getKey(), each.getValue(), loop.monotonicNanos()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

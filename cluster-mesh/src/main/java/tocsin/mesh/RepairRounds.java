@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// Fetches what a peer had in a map when this member met it, or resumed after a stall. Equal
+/// Fetches what a peer had in a map when this member met it, or resumed after a pause. Equal
 /// digests would show that too, but copies that keep changing are never equal. Confined to the
 /// map's loop.
 ///
@@ -35,6 +35,7 @@ final class RepairRounds {
                 new ArrayDeque<>(List.of(DigestTree.Node.ROOT));
         private final ArrayDeque<Long> places = new ArrayDeque<>();
         private long number;
+        private long askedAtNanos;
         private long retryAtNanos;
     }
 
@@ -53,10 +54,7 @@ final class RepairRounds {
         for (String peer : peers) {
             Round round = rounds.get(peer);
             if (round == null) {
-                round = new Round();
-                round.number = ++lastNumber;
-                rounds.put(peer, round);
-                request(peer, round);
+                requestNext(peer, new Round());
             } else if (loop.monotonicNanos() - round.retryAtNanos >= 0) {
                 request(peer, round);
             }
@@ -86,10 +84,15 @@ final class RepairRounds {
         if (round.nodes.isEmpty() && round.places.isEmpty()) {
             return true;
         }
+        requestNext(peer, round);
+        return false;
+    }
+
+    private void requestNext(String peer, Round round) {
         round.number = ++lastNumber;
+        round.askedAtNanos = loop.monotonicNanos();
         rounds.put(peer, round);
         request(peer, round);
-        return false;
     }
 
     private static void drop(ArrayDeque<?> queue, int count) {
@@ -99,10 +102,13 @@ final class RepairRounds {
     }
 
     /// The first request is small, and is ignored until the peer counts this member as live. So it
-    /// is retried at every occasion.
+    /// is retried at every occasion. Retries become rarer if the peer turns out to be slow.
     private void request(String peer, Round round) {
         boolean isFirst = DigestTree.Node.ROOT.equals(round.nodes.peek());
-        round.retryAtNanos = loop.monotonicNanos() + (isFirst ? 0 : timing.repeatAfter().toNanos());
+        long now = loop.monotonicNanos();
+        long overdue = now - round.askedAtNanos - timing.confirmWithin().toNanos();
+        round.retryAtNanos =
+                now + Math.max(isFirst ? 0 : timing.repeatAfter().toNanos(), overdue / 2);
         send.accept(
                 peer,
                 new Frame.Pull(

@@ -31,6 +31,8 @@ final class CompactionTest {
                         MeshTiming.defaults(),
                         0,
                         Optional.empty(),
+                        new PeerHealth(loop),
+                        new PauseCounter(loop),
                         () -> {});
         try (var disk = new DiskThread("disk")) {
             var log = DurableLog.open(folder, disk);

@@ -43,11 +43,11 @@ final class PeerDeltaQueueTest {
     void unacknowledgedDeltasAreRetriedWithBackoff() {
         queue.add("a", 0);
         queue.next(0, PeerDeltaQueueTest::bytes);
-        assertThat(queue.again(SECOND - 1, SECOND)).isEmpty();
-        assertThat(texts(queue.again(SECOND, SECOND))).containsExactly("a");
-        assertThat(queue.again(2 * SECOND, SECOND)).isEmpty();
+        assertThat(queue.again(SECOND - 1, SECOND, Long.MAX_VALUE)).isEmpty();
+        assertThat(texts(queue.again(SECOND, SECOND, Long.MAX_VALUE))).containsExactly("a");
+        assertThat(queue.again(2 * SECOND, SECOND, Long.MAX_VALUE)).isEmpty();
         assertThat(queue.isStuck()).isFalse();
-        assertThat(texts(queue.again(3 * SECOND, SECOND))).containsExactly("a");
+        assertThat(texts(queue.again(3 * SECOND, SECOND, Long.MAX_VALUE))).containsExactly("a");
         assertThat(queue.isStuck()).isTrue();
     }
 
@@ -73,7 +73,7 @@ final class PeerDeltaQueueTest {
     @Test
     void aWriteIsConfirmedOnlyIfThePeerDecodedIt() {
         var received = new Confirmation(SECOND, false);
-        queue.add("a", received.asked(1), 0);
+        queue.add("a", received.asked("b", 1), 0);
         received.durable();
         queue.next(0, PeerDeltaQueueTest::bytes);
         assertThat(received.stage()).isNotDone();
@@ -84,7 +84,7 @@ final class PeerDeltaQueueTest {
     @Test
     void aBatchIsConfirmedWhenThePeerHasAllOfIt() {
         var all = new Confirmation(SECOND, false);
-        Confirmation.Asked asked = all.asked(2);
+        Confirmation.Asked asked = all.asked("b", 2);
         all.durable();
         queue.add("a", asked, 0);
         queue.next(0, PeerDeltaQueueTest::bytes);
@@ -99,8 +99,8 @@ final class PeerDeltaQueueTest {
     @Test
     void aPartlyDecodedBatchIsNotConfirmed() {
         var all = new Confirmation(SECOND, false);
-        Confirmation.Asked here = all.asked(2);
-        Confirmation.Asked elsewhere = all.asked(2);
+        Confirmation.Asked here = all.asked("b", 2);
+        Confirmation.Asked elsewhere = all.asked("b", 2);
         all.durable();
         here.lost();
         here.acknowledged(true, false);
@@ -113,7 +113,7 @@ final class PeerDeltaQueueTest {
     @Test
     void aLostPeerIsNotAwaitedAndKeepsItsQueue() {
         var confirmation = new Confirmation(SECOND, false);
-        queue.add("a", confirmation.asked(1), 0);
+        queue.add("a", confirmation.asked("b", 1), 0);
         confirmation.durable();
         queue.next(0, PeerDeltaQueueTest::bytes);
         queue.add("b", 0);

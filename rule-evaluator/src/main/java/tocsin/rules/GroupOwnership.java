@@ -42,6 +42,12 @@ public interface GroupOwnership {
         return false;
     }
 
+    /// Whether a peer keeps up with this member, and does not keep leaving and returning. An owner
+    /// that can go on gives its groups only to such a peer.
+    default boolean isSteady(String peer) {
+        return true;
+    }
+
     /// Adds a listener that is called, on any thread, when members join or leave.
     default void watch(Runnable listener) {
         // By default, membership is fixed.

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// membership loop; other threads read a [Snapshot].
 ///
 /// A peer that greets is *unverified* until it is live and has answered at the address that it
-/// advertises, which normally takes milliseconds. Members keep reconnecting to peers that do not
+/// advertises, which normally takes milliseconds. Members keep greeting the peers that do not
 /// reply, so one that greets again and again while it is unverified is running but unreachable. It
 /// is reported until it is verified or stops greeting, whatever membership makes of it meanwhile. A
 /// peer that is down or behind a partition does not greet, and is never reported.
@@ -113,6 +113,12 @@ final class AddressBook {
             return member == null
                     ? isLeft.test(seed)
                     : !expected.contains(member) && isLeft.test(member.address());
+        }
+
+        /// Whether nothing shows that an address is this member's own, or is unreachable.
+        boolean mayBePeer(String address) {
+            return !self.equals(answers.get(address))
+                    && unreachable.stream().noneMatch(peer -> peer.address().equals(address));
         }
 
         /// Whether a message for a peer would reach, and be acknowledged by, another member.

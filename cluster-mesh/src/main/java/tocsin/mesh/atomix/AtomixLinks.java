@@ -4,6 +4,7 @@ import io.atomix.cluster.Member;
 import io.atomix.cluster.MemberId;
 import io.atomix.utils.net.Address;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer;
@@ -12,6 +13,7 @@ import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +70,19 @@ public final class AtomixLinks implements Links, AutoCloseable {
     public static AtomixLinks join(
             Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
             throws MeshException, InterruptedException {
+        return join(refusals, settings, capabilities, ClusterTiming.DEFAULT.silenceTimeout());
+    }
+
+    /// The same with another silence timeout.
+    ///
+    /// @param silenceTimeout how long a peer stays a member without replying
+    /// @throws MeshException if this member cannot listen
+    public static AtomixLinks join(
+            Consumer<String> refusals,
+            AtomixSettings settings,
+            Set<String> capabilities,
+            Duration silenceTimeout)
+            throws MeshException, InterruptedException {
         WireMessaging wire = wire(refusals, settings, capabilities);
         var seeds =
                 new Seeds(
@@ -76,7 +91,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         settings.lookUpInterval(),
                         settings.resolveTimeout());
         var identity = new Identity(settings.name(), WireMessaging.text(self(settings)));
-        var membership = new Membership(identity, settings.timing(), wire, seeds);
+        var membership = new Membership(identity, settings.timing(), silenceTimeout, wire, seeds);
         var cluster =
                 new AtomixServices(
                         Member.member(MemberId.from(settings.name()), self(settings)),
@@ -171,6 +186,11 @@ public final class AtomixLinks implements Links, AutoCloseable {
     }
 
     @Override
+    public boolean isConnecting() {
+        return wire.connected().stream().anyMatch(membership.addressBook()::mayBePeer);
+    }
+
+    @Override
     public int unwell() {
         return membership.health().score();
     }
@@ -219,9 +239,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
     boolean leadsElsewhere(String peer) {
         Member member = membership.getMember(MemberId.from(peer));
         return member != null
-                && membership
-                        .addressBook()
-                        .leadsElsewhere(peer, WireMessaging.text(member.address()));
+                && membership.leadsElsewhere(peer, WireMessaging.text(member.address()));
     }
 
     @Override

@@ -63,6 +63,7 @@ final class Membership
     private static final Duration SHORTEST_RECONNECT = Duration.ofSeconds(2);
 
     private final SwimTiming timing;
+    private final Duration silenceTimeout;
     private final WireMessaging wire;
     private final Seeds seeds;
     private final LoopThread loop = new LoopThread("mesh-loop", LOOP_LIMIT);
@@ -92,8 +93,14 @@ final class Membership
         }
     }
 
-    Membership(Identity self, SwimTiming timing, WireMessaging wire, Seeds seeds) {
+    Membership(
+            Identity self,
+            SwimTiming timing,
+            Duration silenceTimeout,
+            WireMessaging wire,
+            Seeds seeds) {
         this.timing = timing;
+        this.silenceTimeout = silenceTimeout;
         this.wire = wire;
         this.seeds = seeds;
         Duration reconnect =
@@ -161,7 +168,15 @@ final class Membership
         return CompletableFuture.runAsync(
                 () -> {
                     var ears = new Swim.Ears(this, new Random());
-                    var started = new Swim(self.id().id(), address, timing, loop, this, ears);
+                    var started =
+                            new Swim(
+                                    self.id().id(),
+                                    address,
+                                    timing,
+                                    silenceTimeout,
+                                    loop,
+                                    this,
+                                    ears);
                     swim = started;
                     started.seeds(addresses(discovery));
                     wire.whenGreeted(this::greeted);
@@ -361,6 +376,11 @@ final class Membership
     @Override
     public void hangUp(String address) {
         wire.hangUp(address);
+    }
+
+    @Override
+    public boolean leadsElsewhere(String name, String address) {
+        return snapshot.leadsElsewhere(name, address);
     }
 
     @Override

@@ -69,12 +69,17 @@ final class WireMessaging implements ManagedMessagingService {
         }
     }
 
-    /// Makes the next message on a lane use a new connection.
+    /// Replaces the connection of a lane if it is stuck.
     void renew(String to, Lane lane) {
         Wire open = wire;
         if (open != null) {
-            open.renew(to, lane);
+            open.renewIfSilent(to, lane, ANSWER_WITHIN);
         }
+    }
+
+    Set<String> connected() {
+        Wire open = wire;
+        return open == null ? Set.of() : open.connected();
     }
 
     void identify(String address, Consumer<Handshake> result) {

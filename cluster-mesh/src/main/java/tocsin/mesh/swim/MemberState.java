@@ -13,6 +13,8 @@ final class MemberState {
     private Claim claim;
     private long sinceNanos;
     private long heardNanos = NEVER;
+    private long excusedNanos;
+    private boolean disconnected;
 
     MemberState(Claim claim, long nowNanos) {
         this.claim = claim;
@@ -46,6 +48,7 @@ final class MemberState {
     void take(Claim newer, long nowNanos) {
         claim = newer;
         sinceNanos = nowNanos;
+        excusedNanos = 0;
         accusers.clear();
         if (newer.standing() == Standing.SUSPECT) {
             accusers.add(newer.by());
@@ -67,8 +70,27 @@ final class MemberState {
         return nowNanos - sinceNanos;
     }
 
+    /// Gives it more time to refute the current suspicion, up to a total.
+    void excuse(long nanos, long maxNanos) {
+        excusedNanos = Math.min(excusedNanos + nanos, Math.max(0, maxNanos));
+    }
+
+    long excusedNanos() {
+        return excusedNanos;
+    }
+
     void heard(long nowNanos) {
         heardNanos = nowNanos;
+        disconnected = false;
+    }
+
+    void disconnected() {
+        disconnected = true;
+    }
+
+    /// Whether its address has refused or closed a connection since its last packet.
+    boolean isDisconnected() {
+        return disconnected;
     }
 
     /// Whether a packet came directly from it within this time.

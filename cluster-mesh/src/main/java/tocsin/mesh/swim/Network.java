@@ -10,4 +10,9 @@ public interface Network {
 
     /// Closes all connections to a dead member.
     void hangUp(String address);
+
+    /// Whether another member is known to answer at a member's address.
+    default boolean leadsElsewhere(String name, String address) {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package tocsin.mesh.swim;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
@@ -10,6 +11,9 @@ import java.util.Set;
 
 /// The SWIM membership protocol of one member. Confined to its loop.
 ///
+/// A suspect whose connection was closed or refused is declared dead within seconds. One that only
+/// does not reply may be slow, paused or cut off, and stays a member for the *silence timeout*.
+///
 /// Time during which this process was paused or starved does not count towards timeouts. A suspect
 /// is informed by every packet sent to it, and refutes with a higher incarnation.
 public final class Swim {
@@ -19,12 +23,20 @@ public final class Swim {
     private static final int RUMOURS_BESIDE = 8;
     private static final int RUMOURS_IN_GOSSIP = 64;
     private static final int EXPECTED_TO_AGREE = 3;
+
+    /// A silent suspect gets this many times any local delay, and at most this many timeouts, more.
+    private static final int EXCUSE_FACTOR = 3;
+
     private static final Duration LEFT_RETENTION = Duration.ofMinutes(5);
     private static final Duration FAR_FUTURE = Duration.ofDays(365);
     private static final Duration IMPOSTOR_EVERY = Duration.ofSeconds(10);
     private static final Duration GOSSIP_TO_THE_DEAD = Duration.ofSeconds(30);
 
     private final SwimTiming timing;
+
+    /// The part of the silence timeout that is left when a probe has failed.
+    private final long silentSuspicionNanos;
+
     private final EventLoop loop;
     private final Network network;
     private final Observer observer;
@@ -53,7 +65,23 @@ public final class Swim {
             EventLoop loop,
             Network network,
             Ears ears) {
+        this(name, address, timing, ClusterTiming.DEFAULT.silenceTimeout(), loop, network, ears);
+    }
+
+    /// The same with another silence timeout.
+    ///
+    /// @param silenceTimeout how long a peer stays a member without replying
+    public Swim(
+            String name,
+            String address,
+            SwimTiming timing,
+            Duration silenceTimeout,
+            EventLoop loop,
+            Network network,
+            Ears ears) {
         this.timing = timing;
+        this.silentSuspicionNanos =
+                silenceTimeout.minus(timing.probeInterval()).minus(timing.probeTimeout()).toNanos();
         this.loop = loop;
         this.network = network;
         this.observer = ears.observer();
@@ -106,8 +134,13 @@ public final class Swim {
         }
     }
 
-    /// Handles a refused connection.
+    /// Handles a connection that the other end has refused or closed.
     public void unreachable(String address) {
+        for (MemberState other : roster.all()) {
+            if (other.claim().address().equals(address)) {
+                other.disconnected();
+            }
+        }
         probes.unreachable(address, activeNanos());
         reschedule();
     }
@@ -121,6 +154,9 @@ public final class Swim {
             return;
         }
         long late = loop.monotonicNanos() - expectedNanos;
+        if (late > timing.tick().toNanos() / 4) {
+            excuseSuspects(late);
+        }
         if (late > timing.tick().toNanos()) {
             sleptNanos += late;
             if (late > timing.probeTimeout().toNanos() / 2) {
@@ -132,6 +168,16 @@ public final class Swim {
         } finally {
             // Reschedule even after an exception, or failure detection would stop.
             schedule(untilWork());
+        }
+    }
+
+    /// A member whose timers keep running late cannot judge its peers, since their replies may be
+    /// waiting in its own queues. One short delay changes little.
+    private void excuseSuspects(long lateNanos) {
+        for (MemberState other : roster.all()) {
+            if (other.is(Standing.SUSPECT)) {
+                other.excuse(EXCUSE_FACTOR * lateNanos, EXCUSE_FACTOR * silentSuspicionNanos);
+            }
         }
     }
 
@@ -185,7 +231,6 @@ public final class Swim {
 
     /// Declares suspects dead when their timeout expires.
     private void settleSuspicions(long now) {
-
         List<MemberState> suspects =
                 roster.all().stream().filter(other -> other.is(Standing.SUSPECT)).toList();
         if (suspects.isEmpty()) {
@@ -196,12 +241,21 @@ public final class Swim {
         int expected = Math.min(EXPECTED_TO_AGREE, alive);
         for (MemberState suspect : suspects) {
             long max = timing.suspicionNanos(members, suspect.agreeing(), expected);
-            if (suspect.ageNanos(now) >= max) {
+            if (suspect.ageNanos(now) >= max && !mayBeSlow(suspect)) {
                 Claim dead = suspect.claim().accused(Standing.DEAD, self.name());
                 take(suspect, dead);
                 announce(dead);
             }
         }
+    }
+
+    /// Whether this member has no evidence yet that a peer is dead, and not only slow.
+    private boolean mayBeSlow(MemberState peer) {
+        long timeout = silentSuspicionNanos + peer.excusedNanos();
+        boolean timedOut = peer.is(Standing.SUSPECT) && peer.ageNanos(activeNanos()) >= timeout;
+        return !timedOut
+                && !peer.isDisconnected()
+                && !network.leadsElsewhere(peer.claim().name(), peer.claim().address());
     }
 
     private void spread(long now) {
@@ -340,7 +394,8 @@ public final class Swim {
         } else if (claim.beats(known.claim())) {
             long recently = health.stretched(timing.probeTimeout().toNanos());
             boolean spoke = known.spokeWithin(recently, activeNanos());
-            if (claim.standing() == Standing.DEAD && spoke && known.isMember()) {
+            boolean inDoubt = known.isMember() && (spoke || mayBeSlow(known));
+            if (claim.standing() == Standing.DEAD && inDoubt) {
                 learn(claim.accused(Standing.SUSPECT, claim.by()));
             } else {
                 take(known, claim);

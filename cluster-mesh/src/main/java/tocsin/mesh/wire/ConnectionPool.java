@@ -4,17 +4,27 @@ import io.netty.channel.Channel;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// The outgoing connections, one for each address and lane.
 final class ConnectionPool {
     /// Younger connections are not replaced.
     private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// A handshake gets longer, because under load it takes seconds and restarting it adds load.
-    private static final long GREETING_NANOS = TimeUnit.SECONDS.toNanos(8);
+    /// A handshake gets longer. A member that starts with a tenth of a core needs many seconds for
+    /// its first, and restarting it adds load.
+    static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(30);
 
     private final ConcurrentHashMap<Key, Connection> lines = new ConcurrentHashMap<>();
     private final Dialler dialler;
@@ -33,12 +43,22 @@ final class ConnectionPool {
     private static final class Connection {
         private final CompletableFuture<Stream> stream = new CompletableFuture<>();
         private final long begunNanos = System.nanoTime();
+        private final AtomicBoolean pinged = new AtomicBoolean();
         private volatile @Nullable Channel channel;
 
-        private boolean isYoung() {
+        private boolean isAccepted() {
             Channel dialled = channel;
-            boolean greeting = !stream.isDone() && dialled != null && dialled.isActive();
-            return System.nanoTime() - begunNanos <= (greeting ? GREETING_NANOS : YOUNG_NANOS);
+            return dialled != null && dialled.isActive();
+        }
+
+        private boolean isEstablished() {
+            return stream.state() == Future.State.SUCCESS;
+        }
+
+        private boolean isYoung() {
+            boolean greeting = !stream.isDone() && isAccepted();
+            return System.nanoTime() - begunNanos
+                    <= (greeting ? HANDSHAKE_TIMEOUT.toNanos() : YOUNG_NANOS);
         }
 
         private boolean isOver() {
@@ -75,6 +95,38 @@ final class ConnectionPool {
         }
     }
 
+    /// Like [#renew], but an established connection is closed only if a ping times out.
+    void renewIfSilent(String address, Lane lane, Supplier<CompletableFuture<?>> ping) {
+        var key = new Key(address, lane);
+        Connection line = lines.get(key);
+        if (line == null || !line.isEstablished()) {
+            renew(address, lane);
+        } else if (line.pinged.compareAndSet(false, true)) {
+            var _ =
+                    ping.get()
+                            .whenComplete((_, failure) -> {
+                                line.pinged.set(false);
+                                boolean timedOut =
+                                        failure != null
+                                                && failure.getCause() instanceof TimeoutException;
+                                if (timedOut && lines.remove(key, line)) {
+                                    close(line);
+                                }
+                            });
+        }
+    }
+
+    /// The addresses that have accepted the connection of a lane.
+    Set<String> connected(Lane lane) {
+        var addresses = new HashSet<String>();
+        lines.forEach((key, line) -> {
+            if (key.lane() == lane && line.isAccepted()) {
+                addresses.add(key.address());
+            }
+        });
+        return addresses;
+    }
+
     /// Closes all connections to an address.
     void hangUp(String address) {
         for (Lane lane : Lane.values()) {
@@ -92,8 +144,18 @@ final class ConnectionPool {
         }
     }
 
-    /// Removes closed connections.
-    void sweep() {
-        lines.values().removeIf(Connection::isOver);
+    /// Removes closed connections, and returns the addresses that have closed an established one of
+    /// a lane. Those that this member closes have left the pool before.
+    List<String> sweep(Lane lane) {
+        var closedByPeer = new ArrayList<String>();
+        lines.forEach((key, line) -> {
+            if (line.isOver()
+                    && lines.remove(key, line)
+                    && key.lane() == lane
+                    && line.isEstablished()) {
+                closedByPeer.add(key.address());
+            }
+        });
+        return closedByPeer;
     }
 }

@@ -43,7 +43,9 @@ public final class Wire {
     private static final int CLOGGED_AT = 16 << 20;
     private static final int FLOWS_AT = 4 << 20;
     private static final int MAX_WARNED_HOSTS = 100;
-    private static final Duration GREET_WITHIN = Duration.ofSeconds(5);
+
+    /// No release has a handler for this subject, so the network thread itself answers.
+    private static final String PING = "ping";
 
     private final Settings settings;
     private final Listener listener;
@@ -80,7 +82,7 @@ public final class Wire {
         /// Something a peer sent was refused.
         void refused(String reason);
 
-        /// An address refused the connection.
+        /// An address refused a connection, or closed that of the membership lane.
         default void unreachable(String to) {}
     }
 
@@ -151,7 +153,12 @@ public final class Wire {
                                 settings.advertise()),
                         capabilities,
                         reader);
-        var greetingTimeout = new ReadTimeoutHandler(GREET_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        Duration within = ConnectionPool.HANDSHAKE_TIMEOUT;
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            tls.setHandshakeTimeoutMillis(within.toMillis());
+        }
+        var greetingTimeout = new ReadTimeoutHandler(within.toSeconds(), TimeUnit.SECONDS);
         channel.pipeline().addLast(greetingTimeout);
         stream.install(channel.pipeline());
         var _ = stream.ready().thenRun(() -> channel.pipeline().remove(greetingTimeout));
@@ -169,7 +176,8 @@ public final class Wire {
         handshakes.identify(address, answered, failed);
     }
 
-    /// Sets the listener for each accepted greeting, whichever side dialled. It must not block.
+    /// Sets the listener for each accepted greeting, whichever side dialled. A ping counts as one,
+    /// because it takes the place of a new connection. The listener must not block.
     public void whenGreeted(Consumer<Peer> greeted) {
         handshakes.whenGreeted(greeted);
     }
@@ -240,6 +248,17 @@ public final class Wire {
     /// Replaces a connection that may be stuck.
     public void renew(String to, Lane lane) {
         lines.renew(to, lane);
+    }
+
+    /// Replaces a connection unless the peer's network thread answers on it in time. A peer that is
+    /// only slow keeps its connection, since a handshake would slow it further.
+    public void renewIfSilent(String to, Lane lane, Duration timeout) {
+        lines.renewIfSilent(to, lane, () -> ask(to, lane, PING, new byte[0], timeout));
+    }
+
+    /// The addresses with an open membership connection, even if its handshake has not ended.
+    public Set<String> connected() {
+        return lines.connected(Lane.MEMBERS);
     }
 
     /// Closes all connections to an address.
@@ -344,6 +363,9 @@ public final class Wire {
         }
 
         private void deliver(String from, Message.Request letter, Stream stream) {
+            if (letter.subject().equals(PING)) {
+                handshakes.greeted(stream);
+            }
             var _ =
                     listener.received(from, letter.subject(), letter.content())
                             .whenComplete((content, failure) -> {
@@ -375,7 +397,7 @@ public final class Wire {
 
         @Override
         public void ended(Stream stream) {
-            lines.sweep();
+            lines.sweep(Lane.MEMBERS).forEach(listener::unreachable);
         }
 
         @Override

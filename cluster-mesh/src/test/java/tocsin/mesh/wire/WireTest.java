@@ -50,6 +50,7 @@ final class WireTest {
 
     private final List<Wire> open = new ArrayList<>();
     private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> unreachable = new LinkedBlockingQueue<>();
 
     @AfterEach
     void close() {
@@ -63,6 +64,38 @@ final class WireTest {
         assertThat(ask(a, b, "echo", "hello")).isEqualTo("b heard hello");
         assertThat(failure(a, b, "nobody")).isInstanceOf(Wire.NoListenerException.class);
         assertThat(failure(a, b, "never")).isInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void onlyAConnectionThatThePeerClosesShowsThatItIsGone() throws Exception {
+        String b = member("b", "x", Trust.CLEAR_TEXT);
+        String c = member("c", "x", Trust.CLEAR_TEXT);
+        Wire a = wire("a", "x", Trust.CLEAR_TEXT);
+        for (String peer : List.of(b, c)) {
+            a.ask(peer, Lane.MEMBERS, "echo", new byte[0], TIMEOUT).get();
+        }
+        assertThat(a.connected()).containsExactlyInAnyOrder(b, c);
+
+        a.hangUp(c);
+        open.removeFirst().close();
+
+        assertThat(unreachable.poll(10, TimeUnit.SECONDS)).isEqualTo(b);
+        assertThat(unreachable).isEmpty();
+        assertThat(a.connected()).isEmpty();
+    }
+
+    @Test
+    void aConnectionThatAnswersAPingKeepsItsPendingRequests() throws Exception {
+        String b = member("b", "x", Trust.CLEAR_TEXT);
+        Wire a = wire("a", "x", Trust.CLEAR_TEXT);
+        a.ask(b, Lane.MEMBERS, "echo", new byte[0], TIMEOUT).get();
+        CompletableFuture<byte[]> pending = a.ask(b, Lane.MEMBERS, "never", new byte[0], TIMEOUT);
+
+        a.renewIfSilent(b, Lane.MEMBERS, TIMEOUT);
+        a.ask(b, Lane.MEMBERS, "echo", new byte[0], TIMEOUT).get();
+
+        assertThat(pending).isNotDone();
+        assertThat(a.connected()).containsExactly(b);
     }
 
     @Test
@@ -370,6 +403,11 @@ final class WireTest {
         @Override
         public void refused(String reason) {
             refusals.add(reason);
+        }
+
+        @Override
+        public void unreachable(String to) {
+            unreachable.add(to);
         }
     }
 

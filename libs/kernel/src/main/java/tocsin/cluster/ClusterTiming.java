@@ -9,8 +9,9 @@ import java.time.Duration;
 ///   a live member cannot send it; lower makes more members compete for leases
 /// @param syncTimeout wait for the state of a peer that has joined. Higher delays pages after a
 ///   restart or partition; lower risks repeating what that peer has sent
-/// @param ackTimeout wait for peers to acknowledge a write. Higher delays pages while a peer is
-///   unresponsive; lower sends more pages without a confirmed lease
+/// @param ackTimeout wait for peers to acknowledge a write, and the lag above which a peer counts
+///   as slow. Higher delays pages while a peer is unresponsive; lower sends more pages without a
+///   confirmed lease
 /// @param leaseDuration lifetime of a lease, which is renewed at half. Higher delays the takeover
 ///   from a live but stuck sender; lower costs more writes during slow sends
 /// @param drainTimeout wait for sends in flight at shutdown. Higher risks being killed by the
@@ -21,7 +22,6 @@ import java.time.Duration;
 ///   occurrences for old ones; lower notifies again for alerts that kept firing
 /// @param pauseThreshold event loop delay that counts as a process pause. Higher lets a member act
 ///   on stale state; lower makes a busy member resynchronize needlessly
-
 public record ClusterTiming(
         Duration peerTimeout,
         Duration syncTimeout,
@@ -71,6 +71,16 @@ public record ClusterTiming(
                 maxMemberClockSkew,
                 maxSourceClockSkew,
                 pauseThreshold);
+    }
+
+    /// How long a peer that does not reply stays a member: the peer timeout, within limits. It is
+    /// never below [#pauseThreshold], so a member that was dropped for a pause knows that it must
+    /// synchronize. It is never above the default, because the peer's rule groups wait meanwhile.
+    public Duration silenceTimeout() {
+        if (peerTimeout.compareTo(pauseThreshold) < 0) {
+            return pauseThreshold;
+        }
+        return peerTimeout.compareTo(DEFAULT.peerTimeout) > 0 ? DEFAULT.peerTimeout : peerTimeout;
     }
 
     private static void require(boolean condition, String message) {

@@ -1,5 +1,6 @@
 package tocsin.cluster;
 
+import java.time.Duration;
 import java.util.List;
 
 /// The live members, as this member sees them. A view belongs to one event loop and is read on that
@@ -23,6 +24,23 @@ public interface ClusterView {
     /// Whether this member has just been unable to run for longer than peers wait for its replies.
     /// It may then lack what they did meanwhile, although [#isInformed] is true.
     default boolean hasStalled() {
+        return false;
+    }
+
+    /// The longest time that a live peer has recently taken to acknowledge a write. Zero if it has
+    /// acknowledged none.
+    default Duration lag(String peer) {
+        return Duration.ZERO;
+    }
+
+    /// The longest time that a peer's message has recently waited for this loop. What this member
+    /// knows of its peers may be that old.
+    default Duration backlog() {
+        return Duration.ZERO;
+    }
+
+    /// Whether a peer keeps leaving and returning, so that it should be given no work.
+    default boolean isFlapping(String peer) {
         return false;
     }
 

@@ -1,5 +1,6 @@
 package tocsin.replica;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,12 @@ public interface ReplicatedMap<K, V> {
                         error == null
                                 ? new WriteResult.LocalOnly(WriteResult.Reason.NO_PEERS)
                                 : new WriteResult.Failed(String.valueOf(error.getMessage())));
+    }
+
+    /// Like [#write], but waits beyond the usual timeout for a slow peer, up to `limit`. It does
+    /// not wait for one that has long replied to nothing, or whose replies take longer than that.
+    default CompletionStage<WriteResult> write(K key, V value, Duration limit) {
+        return write(key, value);
     }
 
     /// Starts a batch of writes with one acknowledgement. A map that refuses writes refuses all or

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
 import tocsin.mesh.atomix.AtomixLinks;
@@ -43,10 +44,19 @@ record MeshConnection(Links links, Optional<String> address) implements Connecti
             throws StartException, InterruptedException {
         String name = cluster.name().orElse(home.name());
         Optional<AtomixSettings> settings = settings(cluster, name, home);
+        Duration silenceTimeout =
+                ClusterTiming.DEFAULT
+                        .withPeerTimeout(cluster.timing().peerTimeout())
+                        .silenceTimeout();
         Links links =
                 settings.isPresent()
                         ? lifecycle.opened(
-                                "links", join(refusals(registry), settings.get(), capabilities))
+                                "links",
+                                join(
+                                        refusals(registry),
+                                        settings.get(),
+                                        capabilities,
+                                        silenceTimeout))
                         : new LoneLinks(name);
         return new MeshConnection(
                 links,
@@ -158,10 +168,13 @@ record MeshConnection(Links links, Optional<String> address) implements Connecti
     }
 
     private static AtomixLinks join(
-            Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
+            Consumer<String> refusals,
+            AtomixSettings settings,
+            Set<String> capabilities,
+            Duration silenceTimeout)
             throws StartException, InterruptedException {
         try {
-            return AtomixLinks.join(refusals, settings, capabilities);
+            return AtomixLinks.join(refusals, settings, capabilities, silenceTimeout);
         } catch (MeshException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }

@@ -193,6 +193,21 @@ public final class MemberModes implements Peers {
     }
 
     @Override
+    public Duration lag(String peer) {
+        return cluster.lag(peer);
+    }
+
+    @Override
+    public Duration backlog() {
+        return cluster.backlog();
+    }
+
+    @Override
+    public boolean isFlapping(String peer) {
+        return cluster.isFlapping(peer);
+    }
+
+    @Override
     public boolean hasStalled() {
         return cluster.hasStalled();
     }

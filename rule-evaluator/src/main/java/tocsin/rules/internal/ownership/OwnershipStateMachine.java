@@ -29,7 +29,7 @@ import java.util.Optional;
 /// | Standby | the owner has stalled: assigns it here, and keeps it for an hour | Restoring |
 /// | Restoring | the alert state matches the checkpoint, or the sync timeout passes | CatchingUp |
 /// | CatchingUp | no missed evaluation is left | Active |
-/// | Active | another member should own the group | Releasing |
+/// | Active | another member should own the group, and is steady | Releasing |
 /// | Releasing | this member should own it after all | Active |
 /// | Releasing | the running evaluation has finished, and its results are sent: assigns it to that member | Standby |
 /// | owner, idle | this member is the busiest: pins it to a less loaded one | Standby |
@@ -274,6 +274,7 @@ public final class OwnershipStateMachine {
 
     private boolean shouldRelease() {
         if (isFirstCandidate()
+                || !members.isSteady(candidates.names().getFirst())
                 || stallPin.isPending()
                 || assignment().filter(GroupAssignment::pinned).isPresent()) {
             releaseWait.clear();
@@ -352,7 +353,10 @@ public final class OwnershipStateMachine {
 
     /// Pins the group to a less loaded member.
     void moveForLoad(String member) {
-        if (isOwner() && schedule.isIdle() && schedule.hasSentResults()) {
+        if (isOwner()
+                && schedule.isIdle()
+                && schedule.hasSentResults()
+                && members.isSteady(member)) {
             LOG.atInfo()
                     .addKeyValue("group", key)
                     .addKeyValue("to", member)

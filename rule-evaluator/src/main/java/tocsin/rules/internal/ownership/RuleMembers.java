@@ -83,6 +83,10 @@ public final class RuleMembers {
         return cluster.isInformed();
     }
 
+    boolean isSteady(String member) {
+        return member.equals(cluster.self()) || cluster.isSteady(member);
+    }
+
     public List<String> ready() {
         return live().stream()
                 .filter(member -> status(member).filter(MemberStatus::ready).isPresent())

@@ -19,7 +19,7 @@
 ///   ones; the group is then *degraded*.
 /// - Keep those with the current definition.
 /// - Take the first by rendezvous hash. An eligible owner hands over between two evaluations, once
-///   another member has been first for 5 s.
+///   another member has been first and steady for 5 s.
 @NullMarked
 package tocsin.rules.internal.ownership;
 

@@ -28,6 +28,8 @@ import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.replication.SampleReplication;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -163,14 +165,34 @@ public final class MeshPart {
         Duration timeout = settings.cluster().settleTimeout();
         long started = environment.monotonicNanos() - waitedForPeers.toNanos();
         if (expectsPeers()) {
-            var settling = new Settling(MISSING_AFTER, timeout);
-            while (!isOver(settling, Duration.ofNanos(environment.monotonicNanos() - started))) {
-                environment.sleep(POLL_INTERVAL);
-            }
+            awaitState(started, timeout);
         }
         preparation.run(timeout.minusNanos(environment.monotonicNanos() - started));
         settled = true;
         warnOfMissingPeers();
+    }
+
+    /// Peers count as missing only after this member has had the CPU time to look for them.
+    private void awaitState(long started, Duration timeout) throws InterruptedException {
+        Duration late = Duration.ZERO;
+        while (true) {
+            long now = environment.monotonicNanos();
+            var settling = new Settling(missingAfter(timeout).plus(late), timeout);
+            if (isOver(settling, Duration.ofNanos(now - started))) {
+                return;
+            }
+            environment.sleep(POLL_INTERVAL);
+            late = late.plusNanos(environment.monotonicNanos() - now).minus(POLL_INTERVAL);
+        }
+    }
+
+    /// A peer that has accepted a connection is running, however slowly. Without its state, a
+    /// member with an empty disk would notify every firing alert, even a silenced one.
+    private Duration missingAfter(Duration settleTimeout) {
+        if (!links.peers().isEmpty() || !links.isConnecting()) {
+            return MISSING_AFTER;
+        }
+        return isFirstStart() ? settleTimeout : ClusterTiming.DEFAULT.silenceTimeout();
     }
 
     private boolean isOver(Settling settling, Duration passed) {
@@ -265,13 +287,31 @@ public final class MeshPart {
         return mesh;
     }
 
-    /// Waits a limited time until all live peers have the writes of a loop's maps.
+    /// Waits a limited time until all live peers have the writes of a loop's maps. A slow cluster
+    /// gets longer, or it would repeat the last notifications of a member that stops.
     public void awaitHeard(EventLoop loop) throws InterruptedException {
         long started = environment.monotonicNanos();
-        while (environment.monotonicNanos() - started < HEARD_WITHIN.toNanos()
+        ClusterView view = cluster(loop);
+        Duration roundTrip =
+                CompletableFuture.supplyAsync(() -> slowestRoundTrip(view), loop).join();
+        Duration limit =
+                Collections.min(
+                        List.of(
+                                HEARD_WITHIN.plus(roundTrip.multipliedBy(2)),
+                                ClusterTiming.DEFAULT.drainTimeout()));
+        while (environment.monotonicNanos() - started < limit.toNanos()
                 && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
             environment.sleep(POLL_INTERVAL);
         }
+    }
+
+    private static Duration slowestRoundTrip(ClusterView view) {
+        Duration lag =
+                view.live().stream()
+                        .map(view::lag)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO);
+        return lag.plus(view.backlog());
     }
 
     /// The live members, for use on `loop`.

@@ -3,6 +3,7 @@ package tocsin.server.member.rules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.TocsinFile;
@@ -122,6 +123,12 @@ public final class RulesPart {
         @Override
         public boolean hasWrongClock() {
             return cluster.hasWrongClock();
+        }
+
+        @Override
+        public boolean isSteady(String peer) {
+            return !cluster.isFlapping(peer)
+                    && cluster.lag(peer).compareTo(ClusterTiming.DEFAULT.ackTimeout()) <= 0;
         }
 
         @Override
