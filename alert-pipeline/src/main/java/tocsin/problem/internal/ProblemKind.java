@@ -47,6 +47,8 @@ public enum ProblemKind {
 
     STATE_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinStateLost", Outlet.RULES)),
     OVERLOADED(Level.WARNING, "status", Alarm.released("TocsinOverloaded", Outlet.DETECTOR)),
+    EVALUATIONS_SKIPPED(Level.WARNING, "rules"),
+    CPU_SHORTAGE(Level.WARNING, "status"),
     LOOP_STALLED(Level.WARNING, "status"),
     MIXED_MODES(Level.WARNING, "cluster"),
     SERIES_WITHOUT_SOURCE(Level.WARNING, "sources"),

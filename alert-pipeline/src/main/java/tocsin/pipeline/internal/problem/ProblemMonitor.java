@@ -8,6 +8,7 @@ import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
@@ -67,37 +68,36 @@ public final class ProblemMonitor {
         }
     }
 
-    public ProblemMonitor(Parts parts, Supplier<Config> config, PrometheusRegistry registry) {
+    /// @param others further detectors, which run on the loop and must not block
+    public ProblemMonitor(
+            Parts parts, Supplier<Config> config, PrometheusRegistry registry, Detector... others) {
         this.loop = parts.loop();
         this.config = config;
         var paging = new PagingFailures(parts.host(), () -> config.get().settings(), registry);
-        detectors =
-                new Detectors(
-                        List.of(
-                                paging,
-                                new FailingReceivers(parts.pipeline(), parts.host(), paging),
-                                new UnroutedAlerts(parts.pipeline(), parts.host()),
-                                new ExpiredWatchdogs(parts, config),
-                                new LongSilences(parts.pipeline()),
-                                _ ->
-                                        parts.host().deadEnds().stream()
-                                                .map(each ->
-                                                        Problem.quiet(
-                                                                        ProblemKind.DEAD_END,
-                                                                        "Dead end: " + each.text(),
-                                                                        "Correct the"
-                                                                                + " configuration.")
-                                                                .ownedBy(
-                                                                        parts.host()
-                                                                                .reach()
-                                                                                .scopeOf(
-                                                                                        each
-                                                                                                .receiver())))
-                                                .toList()));
+        Stream<Detector> own =
+                Stream.of(
+                        paging,
+                        new FailingReceivers(parts.pipeline(), parts.host(), paging),
+                        new UnroutedAlerts(parts.pipeline(), parts.host()),
+                        new ExpiredWatchdogs(parts, config),
+                        new LongSilences(parts.pipeline()),
+                        _ -> deadEnds(parts.host()));
+        detectors = new Detectors(Stream.concat(own, Stream.of(others)).toList());
         alerts =
                 new ProblemAlerts(
                         parts, config, new AlarmDelivery(parts.pipeline(), parts.host(), paging));
         list = new ProblemList(alerts::firing, registry);
+    }
+
+    private static List<Problem> deadEnds(OnCallHost host) {
+        return host.deadEnds().stream()
+                .map(each ->
+                        Problem.quiet(
+                                        ProblemKind.DEAD_END,
+                                        "Dead end: " + each.text(),
+                                        "Correct the configuration.")
+                                .ownedBy(host.reach().scopeOf(each.receiver())))
+                .toList();
     }
 
     /// Begins to check and to raise alerts, once the state of peers has arrived.

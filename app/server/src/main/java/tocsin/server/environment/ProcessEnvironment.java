@@ -20,10 +20,12 @@ import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
 import tocsin.server.metrics.ClusterMetrics;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -126,6 +128,11 @@ public final class ProcessEnvironment implements Environment {
     @Override
     public MemoryBudget memory() {
         return memory;
+    }
+
+    @Override
+    public OptionalInt cpuLimit() {
+        return CpuLimit.read(Path.of("/"));
     }
 
     @Override

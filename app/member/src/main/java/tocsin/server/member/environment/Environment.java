@@ -9,6 +9,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.mesh.ClusterClock;
 
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +65,9 @@ public interface Environment {
 
     /// The largest size of the heap, in bytes.
     long maxHeap();
+
+    /// The process's CPU limit in millicores, if it has one.
+    OptionalInt cpuLimit();
 
     /// Whether the heap is full, whatever the budget says. One thread calls it, and it may pause
     /// the process to find out.

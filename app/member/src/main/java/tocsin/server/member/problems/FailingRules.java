@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the groups that have failing rules. The copies of a group for several sources are one
-/// problem.
+/// problem. [SkippedEvaluations] shares its snapshot of the rules.
 final class FailingRules implements Detector {
     private final RulesPart rules;
     private final ActiveConfiguration config;
@@ -52,7 +52,8 @@ final class FailingRules implements Detector {
         var first = new HashMap<String, Optional<Instant>>();
         var bySubject = new HashMap<Labels, List<Failure>>();
         size = 0;
-        for (RuleGroupView group : rules.groups()) {
+        List<RuleGroupView> groups = rules.groups();
+        for (RuleGroupView group : groups) {
             for (RuleGroupView.RuleView rule : group.rules()) {
                 size += 1 + rule.alerts().size() / 100;
                 if (rule.health().equals(RuleHealth.ERROR.word())) {
@@ -71,9 +72,11 @@ final class FailingRules implements Detector {
             }
         }
         firstFailures = first;
-        return bySubject.entrySet().stream()
-                .map(each -> problem(each.getKey(), each.getValue()))
-                .toList();
+        var found = new ArrayList<Problem>();
+        bySubject.forEach((subject, failures) -> found.add(problem(subject, failures)));
+        SkippedEvaluations.find(groups, config.own().evaluation().operation().downtime(), now)
+                .ifPresent(found::add);
+        return found;
     }
 
     private Labels subject(RuleGroupSpec group) {

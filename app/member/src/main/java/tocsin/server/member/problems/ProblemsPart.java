@@ -69,7 +69,8 @@ public final class ProblemsPart {
                                 alerts::accept,
                                 settings.externalUrl()),
                         this::config,
-                        environment.registry());
+                        environment.registry(),
+                        new CpuShortage(loop, environment::cpuLimit));
     }
 
     /// In shadow mode, each new alert would be a difference from Alertmanager.
