@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 public final class Detection {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SETTLE = Duration.ofSeconds(20);
+    private static final Duration PAUSE = Duration.ofSeconds(35);
     private static final int SEEDS_NAMED = 3;
 
     private final int members;
@@ -106,10 +107,10 @@ public final class Detection {
         accusations += mesh.accusationsBy(_ -> true);
         falselyMissed += mesh.falselyMissed();
         String victim = names.get(run % members);
-        mesh.pause(victim, SETTLE);
+        mesh.pause(victim, PAUSE);
         Duration gone = mesh.until(TIMEOUT, () -> mesh.isGone(victim));
         stopped.add(gone.toMillis());
-        mesh.advance(SETTLE.minus(gone));
+        mesh.advance(PAUSE.minus(gone));
         back.add(mesh.until(TIMEOUT, mesh::isAgreed).toMillis());
         mesh.advance(SETTLE);
         mesh.kill(victim);

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Whole members in one virtual time, with their network, their disks and a receiver. No member
@@ -167,6 +168,15 @@ final class SimCluster implements AutoCloseable {
             next = next.plus(pause).plusMillis(choice.nextLong(10, 300));
         }
         return pauses;
+    }
+
+    /// Makes each task of these members take some time, also after their restarts.
+    void slowDown(List<String> members, Duration taskTime) {
+        setup.taskTimes = members.stream().collect(Collectors.toMap(name -> name, _ -> taskTime));
+        live.forEach((name, member) ->
+                member.environment()
+                        .cpu
+                        .taskTime(setup.taskTimes.getOrDefault(name, Duration.ZERO)));
     }
 
     /// Stops and starts each member in turn, within six minutes for three.

@@ -47,6 +47,11 @@ record SimConnection(SimNetwork.Port port, int named, Map<String, Set<String>> a
     }
 
     @Override
+    public boolean isConnecting() {
+        return port.isConnecting();
+    }
+
+    @Override
     public boolean supports(String peer, String capability) {
         return announced.getOrDefault(peer, Set.of()).contains(capability)
                 && announced.getOrDefault(self(), Set.of()).contains(capability);

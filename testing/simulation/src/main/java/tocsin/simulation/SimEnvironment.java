@@ -26,10 +26,11 @@ import tocsin.testkit.Skewed;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ final class SimEnvironment implements Environment, Outputs {
     private static final long HEAP = 256 << 20;
 
     final Skewed process;
+    final SimCpu cpu;
     final SimThreads threads;
     final MemoryHistory history = new MemoryHistory(EVENTS);
 
@@ -67,7 +69,8 @@ final class SimEnvironment implements Environment, Outputs {
         this.random = random;
         process = new Skewed(cluster.time, cluster.setup.skews.getOrDefault(name, Duration.ZERO));
         clock = new ClusterClock(process::now, process::monotonicNanos);
-        threads = new SimThreads(process);
+        cpu = new SimCpu(process, clock);
+        threads = new SimThreads(cpu.loop());
     }
 
     @Override
@@ -96,30 +99,7 @@ final class SimEnvironment implements Environment, Outputs {
 
     @Override
     public EventLoop loop(String loop, int limit) {
-        return new Loop();
-    }
-
-    /// The mesh tells the loops of a process apart by their identity.
-    private final class Loop implements EventLoop {
-        @Override
-        public Instant now() {
-            return clock.instant();
-        }
-
-        @Override
-        public long monotonicNanos() {
-            return process.monotonicNanos();
-        }
-
-        @Override
-        public Timer after(Duration delay, Runnable task) {
-            return process.after(delay, task);
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            process.execute(task);
-        }
+        return cpu.loop();
     }
 
     @Override
@@ -200,6 +180,11 @@ final class SimEnvironment implements Environment, Outputs {
     }
 
     @Override
+    public OptionalInt cpuLimit() {
+        return OptionalInt.empty();
+    }
+
+    @Override
     public boolean isHeapFull() {
         return false;
     }
@@ -208,7 +193,12 @@ final class SimEnvironment implements Environment, Outputs {
     public Connection join(Set<String> capabilities) {
         int named = cluster.setup.knowsClusterSize ? cluster.names().size() - 1 : 0;
         cluster.announced.put(name, cluster.setup.legacy.contains(name) ? Set.of() : capabilities);
-        return new SimConnection(cluster.network.plug(name, process), named, cluster.announced);
+        SimNetwork.Port port = cluster.network.plug(name, process);
+        if (cluster.setup.detectsFailures) {
+            port.detectFailures(cluster.names(), cpu.loop(), new Random(random.nextLong()));
+            opened("links", port::leave);
+        }
+        return new SimConnection(port, named, cluster.announced);
     }
 
     @Override

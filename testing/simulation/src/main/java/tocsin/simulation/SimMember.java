@@ -61,6 +61,7 @@ final class SimMember {
                 });
         cluster.time.settle();
         environment.threads.checkFailure();
+        environment.cpu.taskTime(setup.taskTimes.getOrDefault(name, Duration.ZERO));
         member = opened.resultNow();
     }
 

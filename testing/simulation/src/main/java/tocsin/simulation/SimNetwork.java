@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.PeerChannel;
 import tocsin.loop.EventLoop;
 import tocsin.mesh.Links;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,12 +28,19 @@ import java.util.random.RandomGenerator;
 /// A network that delays, reorders, duplicates and drops messages, and reports membership changes
 /// late.
 final class SimNetwork {
+    /// How long members take to notice one that has crashed, started or become reachable.
     static final Duration NOTICE_AFTER = Duration.ofSeconds(2);
+
+    /// How long they take to drop one that is paused or cut off.
+    static final Duration SILENCE_TIMEOUT = ClusterTiming.DEFAULT.silenceTimeout();
 
     private final SimLoop loop;
     private final RandomGenerator random;
     private final Map<String, Port> ports = new TreeMap<>();
-    private final Set<String> cuts = new HashSet<>();
+
+    /// The start of each cut, by direction.
+    private final Map<String, Instant> cuts = new HashMap<>();
+
     private final Map<Set<String>, Instant> stalls = new HashMap<>();
     private boolean noticing;
     private Duration spread = Duration.ZERO;
@@ -64,9 +74,9 @@ final class SimNetwork {
     /// Lets peers drop a member that does not respond, as failure detection would. Its messages are
     /// not lost.
     void unresponsive(String name, Duration span) {
-        if (span.compareTo(NOTICE_AFTER) > 0) {
+        if (span.compareTo(SILENCE_TIMEOUT) > 0) {
             loop.after(
-                    NOTICE_AFTER,
+                    SILENCE_TIMEOUT,
                     () -> {
                         suspected.add(name);
                         noticeNow();
@@ -82,8 +92,8 @@ final class SimNetwork {
 
     /// Cuts one direction.
     void cut(String from, String to) {
-        cuts.add(from + ">" + to);
-        noticeLater();
+        cuts.putIfAbsent(from + ">" + to, loop.now());
+        loop.after(SILENCE_TIMEOUT, this::noticeNow);
     }
 
     /// Holds back the messages between two members, who still see each other as live.
@@ -104,7 +114,12 @@ final class SimNetwork {
     }
 
     private boolean isCut(String from, String to) {
-        return !cuts.isEmpty() && cuts.contains(from + ">" + to);
+        return !cuts.isEmpty() && cuts.containsKey(from + ">" + to);
+    }
+
+    private boolean hasTimedOut(String from, String to) {
+        Instant since = cuts.get(from + ">" + to);
+        return since != null && !since.plus(SILENCE_TIMEOUT).isAfter(loop.now());
     }
 
     private void noticeLater() {
@@ -149,39 +164,70 @@ final class SimNetwork {
 
     final class Port implements Links {
         private final String name;
-        private final Peer seenAs;
         private final EventLoop owner;
         private final List<Runnable> watchers = new ArrayList<>();
-        private final Map<String, Peer> seen = new HashMap<>();
         private List<Peer> sorted = List.of();
         private Set<String> names = Set.of();
         private final Map<String, Channel> channels = new HashMap<>();
         private Receiver receiver = (from, frame) -> {};
+        private Optional<SimMembership> membership = Optional.empty();
         private boolean dead;
 
         private Port(String name, EventLoop owner) {
             this.name = name;
-            this.seenAs = new Peer(name, name + ":9094");
             this.owner = owner;
         }
 
+        /// Takes this member's peers from the shipped failure detection, which runs on `thread`.
+        void detectFailures(List<String> seeds, EventLoop thread, Random choice) {
+            var started = new SimMembership(name, thread, choice, this::gossip, this::see);
+            membership = Optional.of(started);
+            started.start(seeds);
+        }
+
+        /// Announces this member's departure, and blocks until the message has left.
+        void leave() {
+            membership.orElseThrow().leave();
+            var sent = new CompletableFuture<Boolean>();
+            owner.after(slowest, () -> sent.complete(true));
+            sent.join();
+        }
+
+        private void gossip(String to, byte[] packet) {
+            if (ports.containsKey(to) || isCut(name, to)) {
+                transmit(to, target -> target.membership.orElseThrow().received(packet));
+            } else {
+                membership.orElseThrow().refusedBy(to);
+            }
+        }
+
+        /// Whether a peer's process is there to accept a connection.
+        @Override
+        public boolean isConnecting() {
+            return ports.keySet().stream()
+                    .anyMatch(other ->
+                            !other.equals(name) && !isCut(name, other) && !isCut(other, name));
+        }
+
         private void notice() {
-            Set<String> before = new HashSet<>(seen.keySet());
-            seen.clear();
-            ports.forEach((other, port) -> {
-                if (!other.equals(name)
-                        && !suspected.contains(other)
-                        && !isCut(other, name)
-                        && !isCut(name, other)) {
-                    seen.put(other, port.seenAs);
-                }
-            });
-            if (!before.equals(seen.keySet())) {
-                sorted =
-                        seen.values().stream()
-                                .sorted((a, b) -> a.name().compareTo(b.name()))
-                                .toList();
-                names = new TreeSet<>(seen.keySet());
+            if (membership.isEmpty()) {
+                see(ports.keySet().stream().filter(this::appearsLive).toList());
+            }
+        }
+
+        private boolean appearsLive(String other) {
+            if (other.equals(name) || suspected.contains(other)) {
+                return false;
+            }
+            return names.contains(other)
+                    ? !hasTimedOut(other, name) && !hasTimedOut(name, other)
+                    : !isCut(other, name) && !isCut(name, other);
+        }
+
+        private void see(List<String> live) {
+            if (!names.equals(Set.copyOf(live))) {
+                names = new TreeSet<>(live);
+                sorted = names.stream().map(other -> new Peer(other, other + ":9094")).toList();
                 watchers.forEach(Runnable::run);
             }
         }

@@ -83,6 +83,13 @@ final class SimSetup {
     /// How far the members' clocks are ahead when they start.
     Map<String, Duration> skews = Map.of();
 
+    /// Whether members run the shipped failure detection. Otherwise the network reports changes
+    /// after fixed times, which is cheaper.
+    boolean detectsFailures;
+
+    /// The time that each task takes, on the members that are short of CPU.
+    Map<String, Duration> taskTimes = Map.of();
+
     /// Whether a member has the flag `--web.enable-config-api`.
     boolean hasTenants;
 

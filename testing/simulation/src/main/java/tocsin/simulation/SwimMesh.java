@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.mesh.swim.Claim;
 import tocsin.mesh.swim.Network;
 import tocsin.mesh.swim.Observer;
@@ -27,6 +28,7 @@ public final class SwimMesh {
     private final SimLoop loop = new SimLoop();
     private final Random random;
     private final SwimTiming timing;
+    private final Duration silenceTimeout;
     private final Map<String, Life> lives = new TreeMap<>();
     private final Set<String> cuts = new HashSet<>();
     private Duration slowest = Duration.ofMillis(2);
@@ -39,6 +41,11 @@ public final class SwimMesh {
     private long bytes;
 
     public SwimMesh(long seed, SwimTiming timing) {
+        this(seed, timing, ClusterTiming.DEFAULT.silenceTimeout());
+    }
+
+    SwimMesh(long seed, SwimTiming timing, Duration silenceTimeout) {
+        this.silenceTimeout = silenceTimeout;
         this.random = new Random(seed);
         this.timing = timing;
     }
@@ -64,6 +71,7 @@ public final class SwimMesh {
                             name,
                             name + ":9094",
                             timing,
+                            silenceTimeout,
                             clock,
                             this,
                             new Swim.Ears(this, new Random(random.nextLong())));

@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.mesh.swim.SwimTiming;
 
 import java.time.Duration;
@@ -21,7 +22,12 @@ public final class SwimScenario {
 
     private SwimScenario(long seed) {
         random = new Random(seed);
-        mesh = new SwimMesh(random.nextLong(), SwimTiming.defaults());
+        // Many of the faults outlast the shortest silence timeout.
+        mesh =
+                new SwimMesh(
+                        random.nextLong(),
+                        SwimTiming.defaults(),
+                        ClusterTiming.DEFAULT.pauseThreshold());
         int count = 2 + random.nextInt(7);
         names = IntStream.range(0, count).mapToObj(i -> "m" + i).toList();
     }

@@ -113,7 +113,8 @@ public enum SwimTrial {
 
     private Outcome runSeed(long seed) {
         var random = new Random(seed);
-        var mesh = new SwimMesh(random.nextLong(), SwimTiming.defaults());
+        // The silence timeout would hide whether the other defences work.
+        var mesh = new SwimMesh(random.nextLong(), SwimTiming.defaults(), Duration.ZERO);
         List<String> names = List.of("a", "b", "c", "d", "e").subList(0, members);
         names.forEach(name -> mesh.start(name, names));
         mesh.advance(Duration.ofMillis(5_000 + random.nextInt(500)));

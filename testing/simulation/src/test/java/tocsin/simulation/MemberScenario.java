@@ -491,7 +491,7 @@ final class MemberScenario {
         NavigableMap<Instant, Instant> pauses =
                 cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
         pauses.forEach((began, ended) -> {
-            if (began.plus(SimNetwork.NOTICE_AFTER).isBefore(ended)) {
+            if (began.plus(SimNetwork.SILENCE_TIMEOUT).isBefore(ended)) {
                 disturbances.add(new Disturbance(Disturbance.Kind.PAUSE, name, began, ended));
             }
         });

@@ -63,9 +63,11 @@ final class StarvedMemberTest {
         }
     }
 
-    /// Members with the same data collect their heaps at about the same time.
+    /// Members with the same data collect their heaps at about the same time. The member whose turn
+    /// it is keeps it through its own pause, and does not wait for that of a peer.
     @Test
     void thePausesOfTwoMembersDoNotAddUp() {
+        String first = senderWithoutFaults();
         for (List<String> pair : List.of(List.of("a", "b"), List.of("b", "c"), List.of("c", "a"))) {
             try (var cluster = new PipelineCluster(0, 3)) {
                 cluster.advance(Duration.ofSeconds(10));
@@ -80,8 +82,18 @@ final class StarvedMemberTest {
 
                 var pages = new Pages(cluster.receiver.pages());
                 assertThat(pages.copies()).isEmpty();
-                assertOnTime(pages, List.of(episode), Duration.ofSeconds(5), 0);
+                Duration limit = Duration.ofSeconds(first.equals(pair.getLast()) ? 7 : 5);
+                assertOnTime(pages, List.of(episode), limit, 0);
             }
+        }
+    }
+
+    private static String senderWithoutFaults() {
+        try (var cluster = new PipelineCluster(0, 3)) {
+            cluster.advance(Duration.ofSeconds(10));
+            cluster.begin("Down", "i");
+            cluster.advance(Duration.ofSeconds(10));
+            return cluster.receiver.pages().getFirst().from();
         }
     }
 
@@ -94,7 +106,7 @@ final class StarvedMemberTest {
             var episodes = new ArrayList<Episode>();
             for (int i = 0; i < 2_000; i++) {
                 if (i % 300 == 0) {
-                    cluster.network.unresponsive("b", SimNetwork.NOTICE_AFTER.plusMillis(100));
+                    cluster.network.unresponsive("b", SimNetwork.SILENCE_TIMEOUT.plusMillis(100));
                 }
                 if (i % 100 == 50) {
                     episodes.add(cluster.begin("Down" + i, "i"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.mesh.swim.SwimTiming;
 
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.stream.LongStream;
 final class SwimMeshTest {
     private static final long SEEDS = Long.getLong("tocsin.swim.seeds", 200);
     private static final Duration GOAL = Duration.ofSeconds(3);
+    private static final Duration SILENCE_TIMEOUT = ClusterTiming.DEFAULT.silenceTimeout();
     private static final List<String> THREE = List.of("a", "b", "c");
 
     private SwimMesh mesh = new SwimMesh(1, SwimTiming.defaults());
@@ -52,13 +54,15 @@ final class SwimMeshTest {
     }
 
     @Test
-    void aPausedMemberIsDetectedAndReadmitted() {
+    void aPausedMemberIsDroppedAfterTheSilenceTimeoutAndReadmitted() {
         for (long seed = 0; seed < 20; seed++) {
             mesh = new SwimMesh(seed, SwimTiming.defaults());
             formed(THREE);
             mesh.advance(Duration.ofMillis(61 * seed));
-            mesh.pause("c", Duration.ofSeconds(10));
-            mesh.advance(GOAL);
+            mesh.pause("c", SILENCE_TIMEOUT.plusSeconds(8));
+            mesh.advance(SILENCE_TIMEOUT.minusSeconds(1));
+            assertThat(mesh.isAgreed()).as("early, seed %d", seed).isTrue();
+            mesh.advance(Duration.ofSeconds(2));
             assertThat(mesh.view("a")).as("seed %d", seed).containsExactly("b");
             assertThat(mesh.view("b")).as("seed %d", seed).containsExactly("a");
             mesh.advance(Duration.ofMillis(7_700));
@@ -152,7 +156,7 @@ final class SwimMeshTest {
                 mesh.cut(right, left);
             }
         }
-        mesh.advance(Duration.ofSeconds(6));
+        mesh.advance(SILENCE_TIMEOUT.plusSeconds(4));
         assertThat(mesh.view("a")).containsExactly("b", "c");
         assertThat(mesh.view("f")).containsExactly("d", "e");
         mesh.heal();
