@@ -16,10 +16,11 @@ import java.util.function.Supplier;
 /// container's limit and a busy machine alike. A single pause is not enough. It runs on the
 /// pipeline's loop, because the other detectors wait for loops that may be far behind.
 final class CpuShortage implements Detector {
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /// Linux enforces a limit by stopping the process for the rest of each 100 ms. A late timer
+    /// runs as such a period begins, so after a whole second the next one would be punctual.
+    private static final Duration INTERVAL = Duration.ofMillis(1_050);
 
-    /// Linux enforces a limit by stopping the process for the rest of each 100 ms.
-    private static final Duration LATE = Duration.ofMillis(40);
+    private static final Duration LATE = Duration.ofMillis(30);
 
     /// How many of the last 32 timers must be late.
     private static final int LATE_TIMERS = 12;
