@@ -103,11 +103,16 @@ final class StarvedMemberTest {
     void aPeerThatKeepsDroppingOutDuringAStormDelaysNoPage() {
         try (var cluster = new PipelineCluster(0, 3)) {
             cluster.advance(Duration.ofSeconds(10));
+            Duration silence = SimNetwork.SILENCE_TIMEOUT;
+            for (int second = 0; second < 20; second += 3) {
+                cluster.time.after(
+                        Duration.ofSeconds(second),
+                        () -> cluster.network.unresponsive("b", silence.plusMillis(100)));
+            }
+            // The peer is first dropped two seconds into the storm, and then every three seconds.
+            cluster.advance(silence.minusSeconds(2));
             var episodes = new ArrayList<Episode>();
             for (int i = 0; i < 2_000; i++) {
-                if (i % 300 == 0) {
-                    cluster.network.unresponsive("b", SimNetwork.SILENCE_TIMEOUT.plusMillis(100));
-                }
                 if (i % 100 == 50) {
                     episodes.add(cluster.begin("Down" + i, "i"));
                 }
