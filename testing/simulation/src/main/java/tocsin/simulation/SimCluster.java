@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -156,18 +155,17 @@ final class SimCluster implements AutoCloseable {
     }
 
     /// Lets a member run only for fractions of a second, between pauses of up to four seconds.
-    /// Returns the end of each pause, by its start.
-    NavigableMap<Instant, Instant> starve(
-            String name, Instant from, Instant to, RandomGenerator choice) {
-        var pauses = new TreeMap<Instant, Instant>();
+    /// Returns the end of the last pause.
+    Instant starve(String name, Instant from, Instant to, RandomGenerator choice) {
         Instant next = from;
+        Instant end = from;
         while (next.isBefore(to)) {
             var pause = Duration.ofMillis(choice.nextLong(100, 4_000));
             at(next, () -> pause(name, pause));
-            pauses.put(next, next.plus(pause));
-            next = next.plus(pause).plusMillis(choice.nextLong(10, 300));
+            end = next.plus(pause);
+            next = end.plusMillis(choice.nextLong(10, 300));
         }
-        return pauses;
+        return end;
     }
 
     /// Makes each task of these members take some time, also after their restarts.

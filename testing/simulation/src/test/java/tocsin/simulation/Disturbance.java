@@ -15,9 +15,7 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
         /// No member runs. Each also has its own downtime.
         ALL_DOWN(Duration.ofSeconds(60)),
         PARTITION(Duration.ofSeconds(60)),
-        STARVATION(Duration.ofSeconds(60)),
-        /// One pause of a starved member that is long enough for its peers to drop it.
-        PAUSE(Duration.ZERO);
+        STARVATION(Duration.ofSeconds(60));
 
         /// How long its effects may last: until a failover or a rewind is done.
         private final Duration recovery;
@@ -51,7 +49,7 @@ record Disturbance(Kind kind, String subject, Instant from, Instant to) {
         return switch (kind) {
             case LAG, ALL_DOWN, STARVATION -> false;
             // It was in flight when its sender stopped.
-            case DOWNTIME, PAUSE ->
+            case DOWNTIME ->
                     sender.equals(subject)
                             && Duration.between(from, arrived).abs().toMillis() < 500;
             case PARTITION ->

@@ -488,14 +488,7 @@ final class MemberScenario {
     private void starve() {
         String name = anyone();
         Instant from = within(200, 1_000);
-        NavigableMap<Instant, Instant> pauses =
-                cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
-        pauses.forEach((began, ended) -> {
-            if (began.plus(SimNetwork.SILENCE_TIMEOUT).isBefore(ended)) {
-                disturbances.add(new Disturbance(Disturbance.Kind.PAUSE, name, began, ended));
-            }
-        });
-        Instant to = pauses.lastEntry().getValue();
+        Instant to = cluster.starve(name, from, from.plusSeconds(random.nextInt(60, 400)), random);
         disturbances.add(new Disturbance(Disturbance.Kind.STARVATION, name, from, to));
         jitter.add(new Reference.Jitter(from.minus(BATCHING), to, BATCHING));
     }
