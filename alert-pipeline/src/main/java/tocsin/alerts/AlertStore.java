@@ -50,6 +50,10 @@ public final class AlertStore {
     /// The real versions of the alerts whose expiry is held.
     private final Map<Tracked, Alert> held = new HashMap<>();
 
+    /// Set while this member writes its own version. The source of a key does not show that: after
+    /// a disk is lost, peers return the versions that an earlier process wrote under this name.
+    private @Nullable AlertKey beingWritten;
+
     /// Called after an alert changes. Refreshes are not reported: they are visible through
     /// [Tracked].
     public interface Listener {
@@ -233,9 +237,20 @@ public final class AlertStore {
         listeners.forEach(listener -> listener.arrived(old, version));
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         replaceOthers(before, version, writes);
-        writes.put(new AlertKey(before.bits(), self), version);
+        writeOwn(before.bits(), version, writes);
         var _ = trackWrite(writes.done().toCompletableFuture(), List.of(before));
         return true;
+    }
+
+    private void writeOwn(long bits, Alert version, ReplicatedMap.Writes<AlertKey, Alert> writes) {
+        AlertKey outer = beingWritten;
+        var key = new AlertKey(bits, self);
+        beingWritten = key;
+        try {
+            writes.put(key, version);
+        } finally {
+            beingWritten = outer;
+        }
     }
 
     private void replaceOthers(
@@ -272,7 +287,7 @@ public final class AlertStore {
                         || AlertMerge.endsMuchSooner(before.alert(), merged))) {
             replaceOthers(before, merged, writes);
         }
-        writes.put(new AlertKey(posted.labels().fingerprintBits(), self), merged);
+        writeOwn(posted.labels().fingerprintBits(), merged, writes);
         Tracked after = known.get(posted.labels().fingerprintBits());
         if (after != null) {
             written.add(after);
@@ -338,7 +353,7 @@ public final class AlertStore {
     private void persist(List<Tracked> alerts) {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         for (Tracked each : alerts) {
-            writes.put(new AlertKey(each.bits(), self), held.getOrDefault(each, each.alert()));
+            writeOwn(each.bits(), held.getOrDefault(each, each.alert()), writes);
         }
         var _ = trackWrite(writes.done().toCompletableFuture(), alerts);
     }
@@ -359,7 +374,7 @@ public final class AlertStore {
 
     private void changed(AlertKey key, Optional<Alert> before, Optional<Alert> after) {
         if (after.isPresent()) {
-            boolean here = key.source().equals(self);
+            boolean here = key.equals(beingWritten);
             Alert old = get(key.alert());
             if (!here) {
                 listeners.forEach(listener -> listener.replicated(old, after.get()));
@@ -446,8 +461,7 @@ public final class AlertStore {
             }
         });
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
-        extended.forEach(
-                each -> writes.put(new AlertKey(each.labels().fingerprintBits(), self), each));
+        extended.forEach(each -> writeOwn(each.labels().fingerprintBits(), each, writes));
         var _ = writes.done();
     }
 

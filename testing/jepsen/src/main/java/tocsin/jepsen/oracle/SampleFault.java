@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum SampleFault {
     /// A member is killed, and stays down for as long as most rules look back.
     KILL,
-    /// A member is killed and returns with an empty disk.
+    /// A member is killed and returns with an empty disk, in half of the cases under its name.
     DISK_WIPE,
     /// No member gets samples. The senders then deliver their backlogs.
     SENDER_LAG,

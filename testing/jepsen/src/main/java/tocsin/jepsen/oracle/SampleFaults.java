@@ -8,6 +8,8 @@ import tocsin.jepsen.process.Member;
 import tocsin.storage.block.BlockFolders;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -27,7 +29,7 @@ record SampleFaults(
             }
             case DISK_WIPE -> {
                 victim.daemon().killHard();
-                BlockFolders.remove(victim.folder());
+                wipe(victim, random.nextBoolean());
                 victim.start();
             }
             case UNFED_MEMBER -> balancer.exclude(Set.of(victim));
@@ -55,6 +57,17 @@ record SampleFaults(
             }
         }
         return victim.name();
+    }
+
+    /// A pod of the Prometheus Operator returns with its name.
+    private static void wipe(Member victim, boolean keepsName) throws IOException {
+        Path nameFile = victim.folder().resolve("member-name");
+        String name = Files.readAllLines(nameFile).getFirst();
+        BlockFolders.remove(victim.folder());
+        if (keepsName) {
+            Files.createDirectories(victim.folder());
+            Files.writeString(nameFile, name);
+        }
     }
 
     private void isolate(Member victim) {
