@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.http.internal.LegacyTls;
 import tocsin.server.cli.Cli;
 import tocsin.server.demo.Demo;
+import tocsin.server.environment.NameCache;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.server.flags.Options;
@@ -36,6 +37,7 @@ public final class Main {
 
     /// Runs the command that the arguments name; without one, the server.
     public static void main(String[] arguments) {
+        NameCache.shorten();
         LegacyTls.allowOnRequest();
         System.exit(run(arguments));
     }
@@ -98,12 +100,11 @@ public final class Main {
                 .addKeyValue("revision", Version.revision())
                 .log("Starting Tocsin");
         Signals signals = Signals.listen();
-        try (var lifecycle = new Lifecycle()) {
-            Instant began =
-                    Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
-            Assembly assembly = Assembly.open(options, lifecycle, began);
-            untilStopped(signals, assembly, options.reloadInterval());
-            LOG.info("Received shutdown signal, exiting gracefully...");
+        Instant began = Instant.ofEpochMilli(ManagementFactory.getRuntimeMXBean().getStartTime());
+        try {
+            while (serveUntilStopped(options, signals, began) == Signals.Request.RESTART) {
+                began = Instant.now();
+            }
         } catch (StartException e) {
             LOG.atError().addKeyValue("err", e.getMessage()).log("tocsin exited with error");
             return 1;
@@ -116,15 +117,28 @@ public final class Main {
         return 0;
     }
 
-    /// Reloads on SIGHUP and, if an interval is set, when files change.
-    private static void untilStopped(Signals signals, Assembly assembly, Duration interval)
-            throws InterruptedException {
+    private static Signals.Request serveUntilStopped(
+            Options options, Signals signals, Instant began)
+            throws StartException, InterruptedException {
+        try (var lifecycle = new Lifecycle()) {
+            Assembly assembly = Assembly.open(options, lifecycle, began);
+            assembly.whenRenamed(() -> signals.put(Signals.Request.RESTART));
+            Signals.Request end = untilStopped(signals, assembly, options.reloadInterval());
+            if (end == Signals.Request.STOP) {
+                LOG.info("Received shutdown signal, exiting gracefully...");
+            }
+            return end;
+        }
+    }
 
+    /// Reloads on SIGHUP and, if an interval is set, when files change.
+    private static Signals.Request untilStopped(
+            Signals signals, Assembly assembly, Duration interval) throws InterruptedException {
         while (true) {
             Optional<Signals.Request> asked =
                     interval.isZero() ? Optional.of(signals.take()) : signals.take(interval);
-            if (asked.equals(Optional.of(Signals.Request.STOP))) {
-                return;
+            if (asked.isPresent() && asked.get() != Signals.Request.RELOAD) {
+                return asked.get();
             }
             if (asked.isPresent() || assembly.filesChanged()) {
                 assembly.reload();

@@ -235,6 +235,12 @@ public final class AtomixLinks implements Links, AutoCloseable {
         return membership.addressBook().unreachable();
     }
 
+    /// Sets a listener for the greetings of a running member that has this member's name. It gets
+    /// the address that the other advertises, every few seconds, and must not block.
+    public void watchNamesakes(Consumer<String> listener) {
+        membership.watchNamesakes(listener);
+    }
+
     /// Whether another member answers where a live peer advertises.
     boolean leadsElsewhere(String peer) {
         Member member = membership.getMember(MemberId.from(peer));

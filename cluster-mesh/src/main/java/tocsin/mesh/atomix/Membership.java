@@ -62,6 +62,8 @@ final class Membership
     /// Connections are not replaced more often than this, whatever the reconnect interval.
     private static final Duration SHORTEST_RECONNECT = Duration.ofSeconds(2);
 
+    private final Identity identity;
+    private volatile Consumer<String> namesakes = _ -> {};
     private final SwimTiming timing;
     private final Duration silenceTimeout;
     private final WireMessaging wire;
@@ -99,6 +101,7 @@ final class Membership
             Duration silenceTimeout,
             WireMessaging wire,
             Seeds seeds) {
+        this.identity = self;
         this.timing = timing;
         this.silenceTimeout = silenceTimeout;
         this.wire = wire;
@@ -186,6 +189,10 @@ final class Membership
                 loop);
     }
 
+    void watchNamesakes(Consumer<String> listener) {
+        namesakes = listener;
+    }
+
     private void greeted(Identity peer) {
         try {
             // Validates the address before it is dialled.
@@ -193,6 +200,9 @@ final class Membership
         } catch (IllegalArgumentException _) {
             refused("frame");
             return;
+        }
+        if (peer.name().equals(identity.name()) && !peer.equals(identity)) {
+            namesakes.accept(peer.address());
         }
         on(_ -> {
             if (!book.greeted(peer, loop.monotonicNanos())) {
@@ -345,9 +355,8 @@ final class Membership
         LOG.atWarn()
                 .addKeyValue("address", address)
                 .log(
-                        "Another member has this member's name. If the data directory was"
-                                + " copied, set --cluster.peer-name on one of them or delete its"
-                                + " member-name file");
+                        "Another member has this member's name. If it comes from"
+                                + " --cluster.peer-name, give each member its own");
     }
 
     /// A known member gets packets only where it advertises. If that address is wrong, it would

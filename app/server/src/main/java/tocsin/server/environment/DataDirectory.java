@@ -22,6 +22,7 @@ import java.util.UUID;
 /// so that none opens a file without the lock.
 public record DataDirectory(Path folder, FileChannel lock, String name) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+    private static final String NAME_FILE = "member-name";
 
     /// Makes the folder when it is not there, and takes hold of it.
     ///
@@ -40,7 +41,7 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
             }
             try {
                 DataFormat.checkAndMark(folder);
-                return new DataDirectory(folder, lock, name(folder.resolve("member-name")));
+                return new DataDirectory(folder, lock, name(folder.resolve(NAME_FILE)));
             } catch (IOException | StartException e) {
                 lock.close();
                 throw e;
@@ -67,6 +68,26 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
                     .addKeyValue("err", e)
                     .log("Storing the advertised address failed");
             return "";
+        }
+    }
+
+    /// Deletes the stored name, so that the next start creates one. Returns false if that fails.
+    ///
+    /// @param other the address of the member that keeps the name
+    boolean giveUpName(String other) {
+        var event = LOG.atWarn().addKeyValue("name", name).addKeyValue("other", other);
+        try {
+            Files.deleteIfExists(folder.resolve(NAME_FILE));
+            event.log(
+                    "Another member has this member's name, as after cloning a disk; starting again"
+                            + " with a new name");
+            return true;
+        } catch (IOException e) {
+            event.addKeyValue("err", e)
+                    .log(
+                            "Another member has this member's name, and deleting the member-name"
+                                    + " file failed; notifications will be duplicated");
+            return false;
         }
     }
 

@@ -27,10 +27,15 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /// The connection to a member's peers, over Atomix.
-record MeshConnection(Links links, Optional<String> address) implements Connection {
+///
+/// @param foundOriginal completes with the address of the member that this one is a clone of
+record MeshConnection(Links links, Optional<String> address, CompletionStage<String> foundOriginal)
+        implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(MeshConnection.class);
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
 
@@ -58,10 +63,31 @@ record MeshConnection(Links links, Optional<String> address) implements Connecti
                                         capabilities,
                                         silenceTimeout))
                         : new LoneLinks(name);
+        var foundOriginal = new CompletableFuture<String>();
+        if (links instanceof AtomixLinks joined && cluster.name().isEmpty()) {
+            watchForOriginal(joined, settings.orElseThrow(), foundOriginal);
+        }
         return new MeshConnection(
                 links,
                 settings.map(AtomixSettings::advertise)
-                        .map(own -> new HostPort(own.getHostString(), own.getPort()).toString()));
+                        .map(own -> new HostPort(own.getHostString(), own.getPort()).toString()),
+                foundOriginal);
+    }
+
+    private static void watchForOriginal(
+            AtomixLinks links, AtomixSettings settings, CompletableFuture<String> found) {
+        var clones =
+                new CloneDetector(
+                        text(settings.advertise()), settings.lastAddress(), System::nanoTime);
+        links.watchNamesakes(other -> {
+            if (clones.isClone(other)) {
+                found.complete(other);
+            }
+        });
+    }
+
+    private static String text(InetSocketAddress address) {
+        return address.getHostString() + ":" + address.getPort();
     }
 
     @Override
@@ -139,7 +165,7 @@ record MeshConnection(Links links, Optional<String> address) implements Connecti
                         cluster.label(),
                         listen,
                         advertise,
-                        home.movedTo(advertise.getHostString() + ":" + advertise.getPort()),
+                        home.movedTo(text(advertise)),
                         cluster.peers(),
                         new SwimTiming(
                                 timing.probeInterval(),

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,7 @@ public final class ProcessEnvironment implements Environment {
     private final RandomGenerator random = new SecureRandom();
     private final BooleanSupplier heapIsFull = HeapPressure.ofThisProcess();
     private final Runnable trimHeap = HeapTrimmer.ofThisProcess();
+    private final CompletableFuture<Void> renamed = new CompletableFuture<>();
     private volatile @Nullable Connection connection;
     private volatile @Nullable StoredHistory history;
 
@@ -152,7 +154,21 @@ public final class ProcessEnvironment implements Environment {
                 MeshConnection.open(options.cluster(), home, capabilities, lifecycle, registry);
         clusterMetrics.members(joined.links(), joined.address().isPresent());
         connection = joined;
+        var _ = joined.foundOriginal().thenAccept(this::giveUpName);
         return joined;
+    }
+
+    private void giveUpName(String original) {
+        Thread.startVirtualThread(() -> {
+            if (home.giveUpName(original)) {
+                renamed.complete(null);
+            }
+        });
+    }
+
+    /// Completes if this member is a clone, and has given up its name.
+    public CompletionStage<Void> renamed() {
+        return renamed;
     }
 
     @Override

@@ -22,14 +22,17 @@ public final class Signals {
         /// SIGHUP: reload the configuration.
         RELOAD,
         /// SIGTERM or SIGINT: shut down gracefully.
-        STOP
+        STOP,
+        /// The member has given up its name: close it, and open it again in this process.
+        RESTART
     }
 
     private static final Map<String, Request> MEANING =
             Map.of("HUP", Request.RELOAD, "TERM", Request.STOP, "INT", Request.STOP);
 
     /// Holds each request at most once.
-    private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(2);
+    private final BlockingQueue<Request> requests =
+            new ArrayBlockingQueue<>(Request.values().length);
 
     /// Each signal is handled on its own thread.
     private final ReentrantLock asking = new ReentrantLock();

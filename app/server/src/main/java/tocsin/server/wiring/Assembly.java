@@ -67,13 +67,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /// Opens a member in the real environment, and connects it to its files and its HTTP routes.
 public final class Assembly {
     private final Reloader reloader;
     private final HttpServer http;
+    private final CompletionStage<Void> renamed;
 
-    private Assembly(Reloader reloader, HttpServer http) {
+    private Assembly(Reloader reloader, HttpServer http, CompletionStage<Void> renamed) {
+        this.renamed = renamed;
         this.reloader = reloader;
         this.http = http;
     }
@@ -262,7 +265,13 @@ public final class Assembly {
         }
         configMonitor.start();
         http.addresses().forEach(address -> WebSetup.announce(address, security));
-        return new Assembly(reloader, http);
+        return new Assembly(reloader, http, environment.renamed());
+    }
+
+    /// Calls back, on any thread, if the member turns out to be a clone. Opening it again gives it
+    /// a new name.
+    public void whenRenamed(Runnable listener) {
+        var _ = renamed.thenRun(listener);
     }
 
     /// Reloads the configuration. If it is invalid, the previous one stays active.
