@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The thread that writes all logs. Queued writes are batched, with one fsync for each log. When
-/// the queue is full, new writes fail immediately.
+/// the queue is full or a batch has hung, new writes fail immediately.
 public final class DiskThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
     private static final int LIMIT = 200_000;
@@ -30,6 +31,7 @@ public final class DiskThread implements AutoCloseable {
     /// The records that are queued or being written.
     private final AtomicInteger queued = new AtomicInteger();
 
+    private final PendingWrites pending;
     private final ExecutorService background;
     private final Thread thread;
     private volatile boolean closing;
@@ -46,6 +48,11 @@ public final class DiskThread implements AutoCloseable {
 
     /// Starts the thread.
     public DiskThread(String name) {
+        this(name, new PendingWrites(System::nanoTime));
+    }
+
+    DiskThread(String name, PendingWrites pending) {
+        this.pending = pending;
         background =
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name(name + "-compaction").daemon(true).factory());
@@ -54,9 +61,9 @@ public final class DiskThread implements AutoCloseable {
 
     void submit(Job job) {
         int records = records(job);
-        if (closing || queued.get() + records > LIMIT || !jobs.offer(job)) {
-            String reason =
-                    closing ? "the log is closed" : LIMIT + " records are waiting for the disk";
+        Optional<String> refusal = closing ? Optional.of("the log is closed") : error();
+        if (refusal.isPresent() || queued.get() + records > LIMIT || !jobs.offer(job)) {
+            String reason = refusal.orElse(LIMIT + " records are waiting for the disk");
             switch (job) {
                 case Write(var _, var _, var completion) ->
                         completion.done(new IOException(reason));
@@ -66,6 +73,11 @@ public final class DiskThread implements AutoCloseable {
         } else {
             queued.addAndGet(records);
         }
+    }
+
+    /// An error message while a batch is hung.
+    Optional<String> error() {
+        return pending.error();
     }
 
     private static int records(Job job) {
@@ -84,7 +96,9 @@ public final class DiskThread implements AutoCloseable {
             while (!closing || !jobs.isEmpty()) {
                 batch.add(jobs.take());
                 jobs.drainTo(batch, BATCH);
-                work(batch, known);
+                try (var _ = pending.track()) {
+                    work(batch, known);
+                }
                 batch.forEach(job -> queued.addAndGet(-records(job)));
                 batch.clear();
             }

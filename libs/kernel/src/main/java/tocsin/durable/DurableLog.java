@@ -240,7 +240,7 @@ public final class DurableLog implements RecordLog {
 
     @Override
     public boolean canCompact() {
-        return !compacting && lastError == null;
+        return !compacting && trouble().isEmpty();
     }
 
     @Override
@@ -251,7 +251,7 @@ public final class DurableLog implements RecordLog {
 
     @Override
     public Optional<String> trouble() {
-        return Optional.ofNullable(lastError).map(Throwable::toString);
+        return Optional.ofNullable(lastError).map(Throwable::toString).or(disk::error);
     }
 
     /// Starts a batch, which may retry a failed disk. This and the following methods run on the

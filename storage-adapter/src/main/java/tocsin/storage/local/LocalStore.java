@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.PendingWrites;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryBudget;
@@ -94,7 +95,20 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
             RandomGenerator random,
             MemoryBudget memory)
             throws IOException {
-        Logs logs = Logs.open(settings, registry);
+        return openChecked(settings, registry, random, memory, new PendingWrites(System::nanoTime));
+    }
+
+    /// The same, with the tracker that finds a hung write to the WAL.
+    ///
+    /// @throws IOException if the directory cannot be read or written
+    public static LocalStore openChecked(
+            StoreSettings settings,
+            PrometheusRegistry registry,
+            RandomGenerator random,
+            MemoryBudget memory,
+            PendingWrites pending)
+            throws IOException {
+        Logs logs = Logs.open(settings, registry, pending);
         var bounds = new Bounds(settings.blockRange().toMillis(), settings.lateWindow().toMillis());
         var metrics = new HeadMetrics(registry);
         var head =
@@ -359,6 +373,11 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     /// Syncs the WAL to disk. Call it about every second.
     public void sync() throws IOException {
         logs.sync();
+    }
+
+    /// Why the WAL cannot be written, if so. Does not block.
+    public Optional<String> walError() {
+        return logs.error();
     }
 
     boolean needsSync() {

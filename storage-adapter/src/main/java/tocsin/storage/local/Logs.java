@@ -2,6 +2,7 @@ package tocsin.storage.local;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.durable.PendingWrites;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadImage.Ends;
 import tocsin.storage.wal.Checkpoint;
@@ -23,10 +24,11 @@ final class Logs implements AutoCloseable {
     private final One late;
 
     private record One(Path folder, Wal wal, WalMetrics metrics) {
-        static One open(Path folder, StoreSettings settings, WalMetrics metrics)
+        static One open(
+                Path folder, StoreSettings settings, WalMetrics metrics, PendingWrites pending)
                 throws IOException {
             var own = new WalSettings(folder, SEGMENT, settings.syncBeforeAnswer());
-            return new One(folder, Wal.open(own, metrics), metrics);
+            return new One(folder, Wal.open(own, metrics, pending), metrics);
         }
 
         WalReplay reader() {
@@ -60,10 +62,11 @@ final class Logs implements AutoCloseable {
         this.late = late;
     }
 
-    static Logs open(StoreSettings settings, PrometheusRegistry registry) throws IOException {
+    static Logs open(StoreSettings settings, PrometheusRegistry registry, PendingWrites pending)
+            throws IOException {
         Path folder = settings.folder();
-        One main = One.open(folder.resolve("wal"), settings, new WalMetrics(registry));
-        One late = One.open(folder.resolve("wbl"), settings, WalMetrics.late(registry));
+        One main = One.open(folder.resolve("wal"), settings, new WalMetrics(registry), pending);
+        One late = One.open(folder.resolve("wbl"), settings, WalMetrics.late(registry), pending);
         return new Logs(main, late);
     }
 
@@ -119,6 +122,10 @@ final class Logs implements AutoCloseable {
     void sync() throws IOException {
         main.wal().sync();
         late.wal().sync();
+    }
+
+    Optional<String> error() {
+        return main.wal().error().or(late.wal()::error);
     }
 
     boolean needSync() {

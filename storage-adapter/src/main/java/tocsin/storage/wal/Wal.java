@@ -3,6 +3,7 @@ package tocsin.storage.wal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.PendingWrites;
 import tocsin.storage.codec.ByteOut;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Writes the WAL with group commit: the first waiter writes for all. After a failure the records
@@ -22,6 +24,8 @@ public final class Wal implements LogSink, AutoCloseable {
 
     private final WalSettings settings;
     private final WalMetrics metrics;
+    private final PendingWrites pending;
+    private volatile Optional<String> lastError = Optional.empty();
 
     /// Guards the buffer.
     private final ReentrantLock adding = new ReentrantLock();
@@ -42,7 +46,9 @@ public final class Wal implements LogSink, AutoCloseable {
     private int flushed;
     private volatile long written;
 
-    private Wal(WalSettings settings, WalMetrics metrics, int number) throws IOException {
+    private Wal(WalSettings settings, WalMetrics metrics, PendingWrites pending, int number)
+            throws IOException {
+        this.pending = pending;
         this.settings = settings;
         this.metrics = metrics;
         this.number = number;
@@ -54,6 +60,14 @@ public final class Wal implements LogSink, AutoCloseable {
     ///
     /// @throws IOException if the directory cannot be written
     public static Wal open(WalSettings settings, WalMetrics metrics) throws IOException {
+        return open(settings, metrics, new PendingWrites(System::nanoTime));
+    }
+
+    /// The same for a log that shares its disk with others.
+    ///
+    /// @throws IOException if the directory cannot be written
+    public static Wal open(WalSettings settings, WalMetrics metrics, PendingWrites pending)
+            throws IOException {
         Files.createDirectories(settings.folder());
         List<Integer> segments = WalFormat.segments(settings.folder());
         List<Integer> checkpoints = WalFormat.checkpoints(settings.folder());
@@ -61,7 +75,7 @@ public final class Wal implements LogSink, AutoCloseable {
         if (!checkpoints.isEmpty()) {
             next = Math.max(next, checkpoints.getLast() + 1);
         }
-        return new Wal(settings, metrics, next);
+        return new Wal(settings, metrics, pending, next);
     }
 
     /// Reuses an empty segment, so that a crash loop does not exhaust the inodes.
@@ -119,8 +133,7 @@ public final class Wal implements LogSink, AutoCloseable {
         if (recordBytes > settings.segmentBytes() / 2) {
             throw new IOException("oversized WAL record of " + recordBytes + " bytes");
         }
-        writing.lock();
-        try {
+        withFile(() -> {
             adding.lock();
             try {
                 if (pages.position() > settings.segmentBytes() / 2) {
@@ -130,15 +143,32 @@ public final class Wal implements LogSink, AutoCloseable {
             } finally {
                 adding.unlock();
             }
-        } finally {
-            writing.unlock();
+        });
+    }
+
+    private interface FileOperation {
+        void run() throws IOException;
+    }
+
+    /// Runs an operation with the file lock, unless the disk hangs.
+    private void withFile(FileOperation operation) throws IOException {
+        try (var _ = pending.begin()) {
+            writing.lock();
+            try {
+                operation.run();
+            } finally {
+                writing.unlock();
+            }
+        } catch (IOException e) {
+            lastError = Optional.of(String.valueOf(e.getMessage()));
+            throw e;
         }
     }
 
     /// Requires both locks and an empty buffer.
     private void cut() throws IOException {
         RandomAccessFile next = open(number + 1);
-        sync();
+        force();
         file.close();
         file = next;
         number++;
@@ -191,17 +221,14 @@ public final class Wal implements LogSink, AutoCloseable {
         if (written >= position) {
             return;
         }
-        writing.lock();
-        try {
+        withFile(() -> {
             if (written < position) {
                 drain();
                 if (settings.syncBeforeAnswer()) {
-                    sync();
+                    force();
                 }
             }
-        } finally {
-            writing.unlock();
-        }
+        });
     }
 
     /// Writes the buffer. Requires the file lock.
@@ -245,24 +272,37 @@ public final class Wal implements LogSink, AutoCloseable {
         }
     }
 
-    /// Syncs the written records to disk.
+    /// Syncs the written records to disk. After a failure, it first retries the buffered ones.
     public void sync() throws IOException {
-        writing.lock();
-        try {
-            if (unsynced) {
-                long started = System.nanoTime();
-                file.getFD().sync();
-                unsynced = false;
-                metrics.synced((System.nanoTime() - started) / 1e9);
-            }
-        } finally {
-            writing.unlock();
+        if (needsSync()) {
+            withFile(() -> {
+                if (lastError.isPresent()) {
+                    drain();
+                }
+                force();
+                lastError = Optional.empty();
+            });
+        }
+    }
+
+    /// Requires the file lock.
+    private void force() throws IOException {
+        if (unsynced) {
+            long started = System.nanoTime();
+            file.getFD().sync();
+            unsynced = false;
+            metrics.synced((System.nanoTime() - started) / 1e9);
         }
     }
 
     /// Whether [#sync] has anything to do. It does not block.
     public boolean needsSync() {
-        return unsynced;
+        return unsynced || lastError.isPresent();
+    }
+
+    /// Why the log cannot be written, until a [#sync] succeeds. It does not block.
+    public Optional<String> error() {
+        return lastError.or(pending::error);
     }
 
     /// Flushes, syncs and closes the log.
@@ -271,7 +311,7 @@ public final class Wal implements LogSink, AutoCloseable {
         writing.lock();
         try {
             drain();
-            sync();
+            force();
         } catch (IOException e) {
             LOG.warn("Flushing the WAL failed", e);
             throw e;

@@ -1,6 +1,7 @@
 package tocsin.storage.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.durable.PendingWrites;
 import tocsin.labels.Labels;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 
 class WalTest {
     @TempDir Path folder;
@@ -124,6 +127,26 @@ class WalTest {
     private static String append(Wal wal, ByteOut record, int ref) throws IOException {
         wal.await(wal.append(record));
         return String.valueOf(ref);
+    }
+
+    @Test
+    void aHungDiskFailsWritesAndTheirRecordsAreWrittenLater() throws IOException {
+        var nanos = new AtomicLong();
+        var pending = new PendingWrites(nanos::get);
+        try (Wal wal = Wal.open(new WalSettings(folder, 1 << 20, true), metrics, pending)) {
+            PendingWrites.Write hung = pending.begin();
+            nanos.set(PendingWrites.HUNG_AFTER.toNanos());
+
+            assertThatThrownBy(() -> wal.await(wal.append(series(1, 3))))
+                    .hasMessageContaining("hung");
+            hung.close();
+            assertThat(wal.error()).isPresent();
+            assertThat(wal.needsSync()).isTrue();
+
+            wal.sync();
+            assertThat(wal.error()).isEmpty();
+            assertThat(read()).hasSize(1);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.PendingWrites;
 import tocsin.loop.EventLoop;
 import tocsin.rules.SampleSink;
 import tocsin.rules.SampleSink.Receipt;
@@ -12,11 +13,13 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Writes the results of one evaluation of a group, several rules' at a time.
@@ -70,30 +73,52 @@ final class ResultWriter {
         List<Write> writes = List.copyOf(collected);
         collected.clear();
         samples = 0;
+        List<List<Sample>> results = writes.stream().map(Write::samples).toList();
+        var isOver = new AtomicBoolean();
+        Consumer<List<Receipt>> proceed =
+                receipts -> {
+                    if (!isOver.getAndSet(true)) {
+                        await(writes, receipts);
+                    }
+                };
+        // A disk that hangs must not keep the group from its next evaluations.
+        EventLoop.Timer timeout =
+                context.loop()
+                        .after(
+                                PendingWrites.HUNG_AFTER,
+                                () -> proceed.accept(refused(results, "the write has hung")));
         context.tasks()
                 .run(
                         writes.getFirst().rule().origin().series().isPresent(),
                         () -> {
-                            List<Receipt> receipts =
-                                    append(writes.stream().map(Write::samples).toList());
-                            return () -> await(writes, receipts);
+                            List<Receipt> receipts = append(results);
+                            return () -> {
+                                timeout.cancel();
+                                proceed.accept(receipts);
+                            };
                         });
     }
 
     private List<Receipt> append(List<List<Sample>> results) {
         try {
             return context.sinkOf(group.spec(), group.isShadow()).appendEach(results);
+        } catch (UncheckedIOException e) {
+            // Each rule reports the refusal, and a failing disk needs no stack trace.
+            return refused(results, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             LOG.atError()
                     .addKeyValue("group", group.key())
                     .setCause(e)
                     .log("Writing rule results failed");
-            return results.stream()
-                    .map(each ->
-                            new Refused(each.getFirst(), SampleSink.Reason.LIMIT, e.toString()))
-                    .map(refused -> Receipt.of(List.of(refused)))
-                    .toList();
+            return refused(results, e.toString());
         }
+    }
+
+    private static List<Receipt> refused(List<List<Sample>> results, String cause) {
+        return results.stream()
+                .map(each -> new Refused(each.getFirst(), SampleSink.Reason.LIMIT, cause))
+                .map(refused -> Receipt.of(List.of(refused)))
+                .toList();
     }
 
     private void await(List<Write> writes, List<Receipt> receipts) {
