@@ -97,7 +97,7 @@ final class JettyFactory extends AbstractServerFactory {
         var paths = new PathNormalizer(settings.prefix(), router);
         var guarded = new CrossSiteFilter(settings, security, security.guard(paths));
         var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
-        server.setHandler(addGracefulHandler(new UnreadBodies(clients)));
+        server.setHandler(addGracefulHandler(new UnreadBodies(new FailedWrites(clients))));
         return server;
     }
 

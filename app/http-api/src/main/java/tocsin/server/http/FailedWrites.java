@@ -1,0 +1,49 @@
+package tocsin.server.http;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http2.HTTP2Connection;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+
+/// Closes the connection on which this member has failed a write. A Kubernetes Service picks a
+/// member for each connection, so a sender would otherwise retry here for as long as a disk is
+/// full.
+final class FailedWrites extends Handler.Wrapper {
+    FailedWrites(Handler inner) {
+        super(inner);
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        boolean isRead = HttpMethod.GET.is(request.getMethod());
+        return super.handle(
+                request, isRead ? response : new ClosingResponse(request, response), callback);
+    }
+
+    private static final class ClosingResponse extends Response.Wrapper {
+        ClosingResponse(Request request, Response response) {
+            super(request, response);
+        }
+
+        @Override
+        public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
+            if (!isCommitted() && HttpStatus.isServerError(getStatus())) {
+                if (getRequest().getConnectionMetaData().getConnection()
+                        instanceof HTTP2Connection shared) {
+                    // The requests in flight on it are completed first.
+                    var _ = shared.getSession().shutdown();
+                } else {
+                    getHeaders().put(HttpHeader.CONNECTION, "close");
+                }
+            }
+            super.write(last, content, callback);
+        }
+    }
+}
