@@ -2,11 +2,11 @@ package tocsin.alertmanagers;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,19 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Queues alerts for one Alertmanager, with one request in flight for each tenant. Rules resend
-/// active alerts, so failed requests are not retried. A full queue drops the oldest alerts of the
-/// tenant that has most. Confined to the event loop.
+/// active alerts, so a request that fails here and on the peers is not retried. A full queue drops
+/// the oldest alerts of the tenant that has most. Confined to the event loop.
 final class AlertmanagerQueue {
     private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerQueue.class);
-    private static final double NANOS = 1e9;
 
     private final Address address;
     private final Dependencies dependencies;
+    private final AlertmanagerSender sender;
     private final Runnable whenIdle;
     private final Map<Optional<Scope>, ArrayDeque<SentAlert>> waiting = new HashMap<>();
     private final Set<Optional<Scope>> sending = new HashSet<>();
@@ -48,16 +50,13 @@ final class AlertmanagerQueue {
             Executor io,
             Alertmanagers.Limits limits,
             AlertmanagersMetrics.TargetMetrics metrics,
-            Consumer<String> failures) {}
-
-    /// The result of a request.
-    ///
-    /// @param failure empty on success
-    private record Outcome(String failure, double seconds) {}
+            Consumer<String> failures,
+            Supplier<PeerRelay> relay) {}
 
     AlertmanagerQueue(Address address, Dependencies dependencies, Runnable whenIdle) {
         this.address = address;
         this.dependencies = dependencies;
+        this.sender = new AlertmanagerSender(address, dependencies);
         this.whenIdle = whenIdle;
     }
 
@@ -117,53 +116,51 @@ final class AlertmanagerQueue {
         length -= batch.size();
         dependencies.metrics().length().set(length);
         sending.add(tenant);
-        dependencies
-                .io()
-                .execute(() -> {
-                    Outcome outcome = attempt(tenant, batch);
-                    try {
-                        dependencies.loop().execute(() -> sent(tenant, batch.size(), outcome));
-                    } catch (RejectedExecutionException e) {
-                        LOG.atDebug()
-                                .addKeyValue("err", e)
-                                .log("Send result discarded: the event loop is unavailable");
-                    }
-                });
+        var _ =
+                CompletableFuture.supplyAsync(
+                                () ->
+                                        new PeerRelay.Post(
+                                                address.shown(), tenant, SentAlert.body(batch)),
+                                dependencies.io())
+                        .thenCompose(sender::send)
+                        .exceptionally(
+                                e -> new AlertmanagerSender.Outcome(String.valueOf(e), false, 0))
+                        .thenAccept(outcome -> onLoop(() -> sent(tenant, batch.size(), outcome)));
     }
 
-    private Outcome attempt(Optional<Scope> tenant, List<SentAlert> batch) {
-        long start = dependencies.loop().monotonicNanos();
-        String failure;
+    private void onLoop(Runnable task) {
         try {
-            byte[] body = SentAlert.body(batch);
-            int status =
-                    tenant.isPresent()
-                            ? address.post()
-                                    .sendFor(tenant.get(), address.url(), body, address.timeout())
-                            : address.post().send(address.url(), body, address.timeout());
-            failure = status / 100 == 2 ? "" : "bad response status " + status;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            failure = "interrupted";
-        } catch (IOException | RuntimeException e) {
-            failure = String.valueOf(e);
+            dependencies.loop().execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug()
+                    .addKeyValue("err", e)
+                    .log("Send result discarded: the event loop is unavailable");
         }
-        return new Outcome(failure, (dependencies.loop().monotonicNanos() - start) / NANOS);
     }
 
-    private void sent(Optional<Scope> tenant, int alerts, Outcome outcome) {
+    /// Makes a post for a peer, beside this member's own.
+    CompletableFuture<Boolean> postForPeer(PeerRelay.Post post) {
+        return sender.sendDirectly(post);
+    }
+
+    private void sent(Optional<Scope> tenant, int alerts, AlertmanagerSender.Outcome outcome) {
         sending.remove(tenant);
         dependencies.metrics().took(outcome.seconds());
-        if (outcome.failure().isEmpty()) {
-            dependencies.metrics().sent().inc(alerts);
-        } else {
+        if (!outcome.failure().isEmpty()) {
             dependencies.metrics().errors().inc(alerts);
-            dependencies.metrics().dropped().inc(alerts);
-            LOG.atError()
+            LOG.atLevel(outcome.delivered() ? Level.WARN : Level.ERROR)
                     .addKeyValue("alertmanager", address.shown())
                     .addKeyValue("alerts", alerts)
                     .addKeyValue("err", outcome.failure())
-                    .log("Error sending alerts");
+                    .log(
+                            outcome.delivered()
+                                    ? "Error sending alerts; a peer has sent them"
+                                    : "Error sending alerts");
+        }
+        if (outcome.delivered()) {
+            dependencies.metrics().sent().inc(alerts);
+        } else {
+            dependencies.metrics().dropped().inc(alerts);
             report(outcome.failure());
         }
         send(tenant);

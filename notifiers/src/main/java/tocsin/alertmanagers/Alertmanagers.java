@@ -1,6 +1,7 @@
 package tocsin.alertmanagers;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.PeerChannel;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
@@ -21,12 +22,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Sends alerts from rules to every discovered Alertmanager. Each has its own queue, so a slow one
 /// does not delay the others. State changes only on the event loop.
 public final class Alertmanagers {
+    /// The mesh capability of members that post alerts for their peers.
+    public static final String RELAY_CAPABILITY = "alertmanager-relay";
+
     private final EventLoop loop;
+    private volatile PeerRelay relay = PeerRelay.NONE;
     private volatile Consumer<String> failures = _ -> {};
     private final Executor io;
     private final Limits limits;
@@ -116,6 +122,24 @@ public final class Alertmanagers {
         failures = listener;
     }
 
+    /// From now on, a batch that this member cannot post is passed to its peers, and theirs are
+    /// posted here. Thread-safe.
+    public void relayThrough(PeerChannel peers) {
+        relay =
+                PeerRelay.over(
+                        peers,
+                        post -> loop.ask(() -> postForPeer(post)).thenCompose(Function.identity()));
+    }
+
+    private CompletableFuture<Boolean> postForPeer(PeerRelay.Post post) {
+        return sets.stream()
+                .flatMap(LiveSet::queues)
+                .filter(queue -> queue.address().shown().equals(post.target()))
+                .findFirst()
+                .map(queue -> queue.postForPeer(post))
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
     /// Sets the label that names an alert's tenant in multi-tenant sets. Thread-safe.
     public void useTenantLabel(String label) {
         tenantLabel = Scope.checkLabel(label);
@@ -156,7 +180,8 @@ public final class Alertmanagers {
                         io,
                         limits,
                         metrics.of(address.shown()),
-                        text -> failures.accept(text)),
+                        text -> failures.accept(text),
+                        () -> relay),
                 this::idle);
     }
 

@@ -7,12 +7,16 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.alertmanagers.AlertmanagerSet.Endpoint;
 import tocsin.alertmanagers.Alertmanagers.Limits;
 import tocsin.alertmanagers.Alertmanagers.Ready;
 import tocsin.alertmanagers.Discovery.TargetGroup;
+import tocsin.cluster.PeerChannel;
 import tocsin.http.HttpSettings;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
@@ -32,7 +36,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -143,6 +149,91 @@ final class AlertmanagersTest {
         sender.use(rules("{action: labeldrop, regex: severity}"), List.of(ready("", "")));
         settle();
         return sender;
+    }
+
+    /// One end of a channel between two members.
+    private static final class Channel implements PeerChannel {
+        private Channel other;
+        private Function<byte[], CompletableFuture<byte[]>> handler;
+
+        @Override
+        public Set<String> peers() {
+            return Set.of("peer");
+        }
+
+        @Override
+        public CompletableFuture<byte[]> request(String peer, byte[] content, Duration timeout) {
+            return other.handler.apply(content);
+        }
+
+        @Override
+        public void serve(Function<byte[], CompletableFuture<byte[]>> served) {
+            handler = served;
+        }
+    }
+
+    /// Gives the sender a peer that knows one Alertmanager, and returns what that peer posts.
+    private List<String> relay(Alertmanagers sender, String target) {
+        var relayed = new ArrayList<String>();
+        var peer =
+                new Alertmanagers(
+                        loop,
+                        requests::add,
+                        Limits.DEFAULT,
+                        new AlertmanagersMetrics(new PrometheusRegistry()));
+        AlertPost post =
+                (url, body, _) -> {
+                    relayed.add(url + " " + new String(body, StandardCharsets.UTF_8).strip());
+                    return 200;
+                };
+        peer.use(
+                List.of(),
+                List.of(
+                        new Ready(
+                                ready("", "").set(), post, List.of(() -> List.of(group(target))))));
+        var here = new Channel();
+        here.other = new Channel();
+        sender.relayThrough(here);
+        peer.relayThrough(here.other);
+        settle();
+        return relayed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 401, 503})
+    void aPeerPostsWhatThisMemberCannotAndIsTriedFirstForAMinute(int failure) {
+        Alertmanagers sender = senderToOne();
+        List<String> relayed = relay(sender, "am1:9093");
+        status = failure;
+
+        for (int batch = 0; batch < 3; batch++) {
+            sender.send(alerts(1), EXTERNAL);
+            settle();
+        }
+        assertThat(posted).hasSize(1);
+        assertThat(relayed).hasSize(3).containsOnly(posted.getFirst());
+        assertThat(counter("dropped", "http://am1:9093/am/api/v2/alerts")).isZero();
+
+        status = 200;
+        loop.advance(MINUTE);
+        sender.send(alerts(1), EXTERNAL);
+        settle();
+        assertThat(posted).hasSize(2);
+        assertThat(relayed).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, am1:9093", "503, another:9093"})
+    void aPeerPostsNoInvalidAlertsAndOnlyToItsOwnAlertmanagers(int failure, String known) {
+        Alertmanagers sender = senderToOne();
+        List<String> relayed = relay(sender, known);
+        status = failure;
+
+        sender.send(alerts(1), EXTERNAL);
+        settle();
+
+        assertThat(relayed).isEmpty();
+        assertThat(counter("dropped", "http://am1:9093/am/api/v2/alerts")).isOne();
     }
 
     /// An incident with times in minutes since the start of the test.
