@@ -3,6 +3,7 @@ package tocsin.notify;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.RendezvousHash;
+import tocsin.duration.internal.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.notify.DutySchema.Shift;
 import tocsin.replica.ReplicatedMap;
@@ -11,7 +12,6 @@ import tocsin.routing.Route;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +25,9 @@ public final class Duty implements Peers {
     private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(1);
 
     private static final Duration WARM_UP_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Duration OLDEST_SINCE = Duration.ofHours(12);
+    private static final Duration RENEW_INTERVAL = Duration.ofHours(6);
 
     private final Peers peers;
     private final ReplicatedMap<String, Shift> statuses;
@@ -42,17 +45,25 @@ public final class Duty implements Peers {
         write(status);
     }
 
-    /// Announces this member as ready once it keeps up with its peers, except while its clock is
-    /// wrong.
+    /// Announces this member as ready once it keeps up with its peers, while it is fit.
     public void begin() {
         warmUp(loop.monotonicNanos());
-        // The announcement expires, and a member without one counts as ready.
         watch(() ->
                 loop.surely(() -> {
                     if (statuses.get(self()).map(Shift::begun).orElse(true) != isReady()) {
                         announce();
                     }
                 }));
+        renewLater();
+    }
+
+    private void renewLater() {
+        loop.after(
+                RENEW_INTERVAL,
+                () -> {
+                    write(status);
+                    renewLater();
+                });
     }
 
     private void warmUp(long startNanos) {
@@ -67,7 +78,7 @@ public final class Duty implements Peers {
     }
 
     private boolean isReady() {
-        return warm && !hasWrongClock();
+        return warm && isFit();
     }
 
     private void announce() {
@@ -79,9 +90,12 @@ public final class Duty implements Peers {
         write(new Shift(status.begun(), status.since(), hash(routingTree)));
     }
 
-    private void write(Shift now) {
-        status = now;
-        var _ = statuses.put(self(), now);
+    /// An entry expires a day after its `since`, so that is never written as older than
+    /// [#OLDEST_SINCE].
+    private void write(Shift next) {
+        Instant since = Instants.later(next.since(), loop.now().minus(OLDEST_SINCE));
+        status = new Shift(next.begun(), since, next.routes());
+        var _ = statuses.put(self(), status);
     }
 
     /// Equal on all members, because Java specifies the hash codes of strings and lists.
@@ -117,17 +131,14 @@ public final class Duty implements Peers {
             return RendezvousHash.rank(order, self(), key);
         }
         order.remove(self());
-        return order.isEmpty() && !hasWrongClock()
-                ? RendezvousHash.rank(live(), self(), key)
-                : order.size();
+        return order.isEmpty() && isFit() ? RendezvousHash.rank(live(), self(), key) : order.size();
     }
 
     /// A slow peer may not have read this member's announcement yet.
     @Override
     public boolean isRankAgreed() {
-        Duration lag =
-                live().stream().map(this::lag).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
-        return status.begun() && !loop.now().isBefore(status.since().plus(lag.multipliedBy(2)));
+        Instant readByAll = status.since().plus(longestLag().multipliedBy(2));
+        return status.begun() && !loop.now().isBefore(readByAll);
     }
 
     private boolean isReadyWithSameRoutes(Shift other) {
@@ -182,6 +193,11 @@ public final class Duty implements Peers {
     @Override
     public boolean hasWrongClock() {
         return peers.hasWrongClock();
+    }
+
+    @Override
+    public boolean isFit() {
+        return peers.isFit();
     }
 
     @Override

@@ -18,7 +18,7 @@ public final class DutySchema implements MapSchema<String, DutySchema.Shift> {
     /// A member's status.
     ///
     /// @param begun whether it is ready to send
-    /// @param since when `begun` last changed
+    /// @param since a time from which `begun` has not changed
     /// @param routes a hash of its routing tree, or 0 if unknown
     public record Shift(boolean begun, Instant since, int routes) {}
 

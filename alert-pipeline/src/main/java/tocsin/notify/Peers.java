@@ -20,10 +20,10 @@ public interface Peers extends ClusterView {
         return live();
     }
 
-    /// The number of ready members that precede this one for a key. One with a wrong clock is last.
+    /// The number of ready members that precede this one for a key. One that is not fit is last.
     default int rank(String key) {
         List<String> ready = telling();
-        return hasWrongClock() ? ready.size() : RendezvousHash.rank(ready, self(), key);
+        return isFit() ? RendezvousHash.rank(ready, self(), key) : ready.size();
     }
 
     /// Whether the peers can be expected to agree with this member on [#rank].
@@ -82,6 +82,11 @@ public interface Peers extends ClusterView {
             @Override
             public boolean hasWrongClock() {
                 return cluster.hasWrongClock();
+            }
+
+            @Override
+            public boolean isFit() {
+                return cluster.isFit();
             }
 
             @Override

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /// The replicated maps of a member. Thread-safe; each map belongs to the loop that opened it.
@@ -53,6 +54,7 @@ public final class Mesh implements Replication, AutoCloseable {
     private final Map<EventLoop, PauseCounter> pauses = new ConcurrentHashMap<>();
     private final CompletableFuture<Long> firstOpened = new CompletableFuture<>();
     private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isAside = new AtomicBoolean();
 
     /// A mesh over these links, with no maps yet.
     public Mesh(Links links, LogStores logs, MeshTiming timing, PrometheusRegistry registry) {
@@ -240,12 +242,26 @@ public final class Mesh implements Replication, AutoCloseable {
         return health.computeIfAbsent(owner, PeerHealth::new);
     }
 
-    boolean hasWrongClock() {
+    /// Whether this member's system clock is far from the majority's. Thread-safe.
+    public boolean hasWrongClock() {
         return skews.isOwnClockWrong();
     }
 
-    /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true. With a
-    /// [ClusterClock], it is also called, on any thread, when a clock becomes wrong or right.
+    /// Sets whether this member leaves its work to its peers, which it always does while its clock
+    /// is wrong. Thread-safe.
+    public void stepAside(boolean aside) {
+        if (isAside.getAndSet(aside) != aside) {
+            waiting.forEach(Runnable::run);
+        }
+    }
+
+    boolean isFit() {
+        return !isAside.get() && !hasWrongClock();
+    }
+
+    /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true. It is also
+    /// called, on any thread, when this member steps aside or returns, and with a [ClusterClock]
+    /// when a clock becomes wrong or right.
     public void whenInformed(Runnable listener) {
         waiting.add(listener);
     }

@@ -51,6 +51,11 @@ public final class MeshClusterView implements ClusterView {
     }
 
     @Override
+    public boolean isFit() {
+        return mesh.isFit();
+    }
+
+    @Override
     public boolean isStarting(String peer) {
         return mesh.isStarting(loop, peer);
     }

@@ -49,6 +49,10 @@ public interface RuleEngine {
 
         CompletableFuture<List<RuleGroupView>> groups();
 
+        default CompletableFuture<List<StorageAccess>> storageAccess() {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
         CompletableFuture<Void> stop();
 
         CompletableFuture<Void> drain();

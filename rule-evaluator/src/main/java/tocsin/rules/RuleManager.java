@@ -109,6 +109,11 @@ public final class RuleManager {
         return engine.cycles();
     }
 
+    /// How the live groups use external storages, in the order in which they were loaded.
+    public CompletableFuture<List<StorageAccess>> storageAccess() {
+        return engine.storageAccess();
+    }
+
     /// Stops all groups. Each is handed to a peer when its running evaluation has finished.
     public CompletableFuture<Void> stop() {
         return engine.stop();

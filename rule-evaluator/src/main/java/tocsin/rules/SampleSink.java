@@ -47,6 +47,12 @@ public interface SampleSink {
         return () -> true;
     }
 
+    /// Why a remote storage would not get samples from this member now, if so. It asks the storage
+    /// without changing it, and blocks.
+    default Optional<String> check() {
+        return Optional.empty();
+    }
+
     /// The sink of a group's storage.
     default SampleSink sinkOf(RuleGroupSpec group) {
         return this;

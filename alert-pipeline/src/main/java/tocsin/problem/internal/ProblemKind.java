@@ -42,6 +42,8 @@ public enum ProblemKind {
     SCHEDULE_PROBLEM(Level.WARNING, "on-call"),
     JOINING(Level.WARNING, "cluster"),
     CONFIG_MISMATCH(Level.WARNING, "cluster"),
+    NO_MAJORITY(Level.WARNING, "cluster"),
+    STEPPED_ASIDE(Level.WARNING, "cluster"),
     PEER_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinPeerLost", Outlet.RULES)),
     CLOCK_SKEWED(Level.WARNING, "cluster", Alarm.after(10, "TocsinClockSkewed", Outlet.RULES)),
 

@@ -33,6 +33,11 @@ public interface ClusterView {
         return Duration.ZERO;
     }
 
+    /// The longest [#lag] of a live peer.
+    default Duration longestLag() {
+        return live().stream().map(this::lag).max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
     /// The longest time that a peer's message has recently waited for this loop. What this member
     /// knows of its peers may be that old.
     default Duration backlog() {
@@ -49,13 +54,18 @@ public interface ClusterView {
         return false;
     }
 
-    /// Whether this member's system clock is far from the majority's, so that its peers should send
-    /// and evaluate in its place.
+    /// Whether this member's system clock is far from the majority's.
     default boolean hasWrongClock() {
         return false;
     }
 
-    /// Adds a listener that is called, on any thread, when [#live] or [#hasWrongClock] changes, or
-    /// [#isInformed] becomes true.
+    /// False while this member has a fault that its peers lack, such as a wrong clock or a failing
+    /// disk. They should then send and evaluate in its place.
+    default boolean isFit() {
+        return !hasWrongClock();
+    }
+
+    /// Adds a listener that is called, on any thread, when [#live], [#hasWrongClock] or [#isFit]
+    /// changes, or [#isInformed] becomes true.
     void watch(Runnable listener);
 }

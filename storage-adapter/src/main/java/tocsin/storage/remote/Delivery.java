@@ -5,6 +5,7 @@ import tocsin.storage.remote.internal.RemoteErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /// The result of one remote-write request.
 sealed interface Delivery {
@@ -47,6 +48,22 @@ sealed interface Delivery {
                     : new Refused(cause, status == 413);
         } catch (IOException | RuntimeException e) {
             return new TryLater(Duration.ZERO, server + ": " + RemoteErrors.describe(e), false);
+        }
+    }
+
+    /// Posts a request without samples, and returns the error, if any. A target that objects to
+    /// such a request, or throttles it, has been reached.
+    static Optional<String> check(Transport transport, RemoteWriteSettings to) {
+        String server = Transport.shown(to.target());
+        try {
+            byte[] empty = Transport.packed(new byte[0]);
+            Transport.Answer answer = transport.post(to.target(), HEADERS, empty, to.timeout());
+            int status = answer.status();
+            return status / 100 == 2 || status == 400 || status == 429
+                    ? Optional.empty()
+                    : Optional.of(server + ": " + RemoteErrors.describe(status, answer.body()));
+        } catch (IOException | RuntimeException e) {
+            return Optional.of(server + ": " + RemoteErrors.describe(e));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -150,6 +151,11 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     public BooleanSupplier whenSent() {
         long end = nextMessage;
         return () -> oldestMessage >= end;
+    }
+
+    @Override
+    public Optional<String> check() {
+        return Delivery.check(transport, settings);
     }
 
     @Override

@@ -93,7 +93,10 @@ public final class RuleScenario {
         SimSetup setup = cluster.setup;
         setup.configuration = configuration();
         setup.storages =
-                Map.of("shared", new RoutedStorages.Served(conditions, written, (text, _) -> text));
+                _ ->
+                        Map.of(
+                                "shared",
+                                new RoutedStorages.Served(conditions, written, (text, _) -> text));
         setup.alertmanagers = alerts -> note(alerts, sentFirings);
         setup.replication = Optional.empty();
         setup.knowsClusterSize = false;

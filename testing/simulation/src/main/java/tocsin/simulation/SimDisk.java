@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.durable.PendingWrites;
 import tocsin.durable.RecordLog;
 import tocsin.server.files.RestoreMarker;
 import tocsin.server.member.environment.MapLogs;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -28,6 +30,8 @@ final class SimDisk implements MapLogs {
     private final Map<String, List<byte[]>> safe = new HashMap<>();
     private final List<Log> open = new ArrayList<>();
     private final Set<String> touched = new TreeSet<>();
+    private final PendingWrites pending;
+    private CompletableFuture<Void> responsive = CompletableFuture.completedFuture(null);
     private double refusals;
     private boolean full;
     private boolean corrupt;
@@ -37,6 +41,7 @@ final class SimDisk implements MapLogs {
     SimDisk(SimLoop loop, RandomGenerator random) {
         this.loop = loop;
         this.random = random;
+        this.pending = new PendingWrites(loop::monotonicNanos);
     }
 
     void refuse(double share) {
@@ -48,9 +53,35 @@ final class SimDisk implements MapLogs {
         full = now;
     }
 
+    /// Makes all writes block without an error, or complete again.
+    void stalled(boolean now) {
+        responsive.complete(null);
+        if (now) {
+            responsive = new CompletableFuture<>();
+        }
+    }
+
     @Override
     public Optional<String> error() {
-        return full ? Optional.of("no space left") : Optional.empty();
+        return full ? Optional.of("no space left") : pending.error();
+    }
+
+    /// Gives the faults of this disk to a process's WAL, whose files are real.
+    PendingWrites walWrites(SimThreads threads) {
+        return new PendingWrites(threads::monotonicNanos) {
+            @Override
+            public Write begin() throws IOException {
+                Write write = super.begin();
+                while (!responsive.isDone()) {
+                    threads.await(responsive, Duration.ofHours(1));
+                }
+                if (full) {
+                    write.close();
+                    throw new IOException("no space left");
+                }
+                return write;
+            }
+        };
     }
 
     /// Loses the records of a map, as a start finds out.
@@ -136,14 +167,22 @@ final class SimDisk implements MapLogs {
         @Override
         public void append(byte[] record, Completion completion) {
             touched.add(map);
-            jobs.add(new Append(record, completion));
-            start();
+            submit(new Append(record, completion), completion);
         }
 
         @Override
         public void barrier(Completion completion) {
-            jobs.add(new Barrier(completion));
-            start();
+            submit(new Barrier(completion), completion);
+        }
+
+        private void submit(Job job, Completion completion) {
+            pending.error()
+                    .ifPresentOrElse(
+                            hung -> completion.done(new IOException(hung)),
+                            () -> {
+                                jobs.add(job);
+                                start();
+                            });
         }
 
         private void start() {
@@ -154,6 +193,11 @@ final class SimDisk implements MapLogs {
         }
 
         private void flush() {
+            if (!responsive.isDone()) {
+                PendingWrites.Write write = pending.track();
+                var _ = responsive.thenRun(write::close).thenRunAsync(this::flush, loop);
+                return;
+            }
             busy = false;
             if (dead) {
                 return;

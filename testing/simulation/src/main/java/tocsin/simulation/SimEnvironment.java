@@ -3,9 +3,13 @@ package tocsin.simulation;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
+import tocsin.alertmanagers.Alertmanagers;
+import tocsin.cluster.PeerChannel;
 import tocsin.config.AlertmanagerFile;
+import tocsin.durable.PendingWrites;
 import tocsin.history.History;
 import tocsin.history.MemoryHistory;
+import tocsin.labels.Labels;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
@@ -29,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
@@ -52,7 +57,8 @@ final class SimEnvironment implements Environment, Outputs {
     final SimThreads threads;
     final MemoryHistory history = new MemoryHistory(EVENTS);
 
-    private final String name;
+    final String name;
+    private final Optional<Alertmanagers> alertmanagerClient;
     private final ClusterClock clock;
     private final SimCluster cluster;
     private final SimDisk disk;
@@ -71,6 +77,7 @@ final class SimEnvironment implements Environment, Outputs {
         clock = new ClusterClock(process::now, process::monotonicNanos);
         cpu = new SimCpu(process, clock);
         threads = new SimThreads(cpu.loop());
+        alertmanagerClient = cluster.setup.alertmanagerClient.apply(this);
     }
 
     @Override
@@ -180,6 +187,11 @@ final class SimEnvironment implements Environment, Outputs {
     }
 
     @Override
+    public PendingWrites walWrites() {
+        return disk.walWrites(threads);
+    }
+
+    @Override
     public OptionalInt cpuLimit() {
         return OptionalInt.empty();
     }
@@ -223,7 +235,26 @@ final class SimEnvironment implements Environment, Outputs {
 
     @Override
     public AlertSink alertmanagers() {
-        return cluster.setup.alertmanagers;
+        return alertmanagerClient.map(SimEnvironment::sinkOf).orElse(cluster.setup.alertmanagers);
+    }
+
+    private static AlertSink sinkOf(Alertmanagers client) {
+        return new AlertSink() {
+            @Override
+            public void accept(List<Alert> alerts) {
+                client.send(alerts, Labels.EMPTY);
+            }
+
+            @Override
+            public void acceptMissed(List<Alert> incidents) {
+                client.sendMissed(incidents, Labels.EMPTY);
+            }
+        };
+    }
+
+    @Override
+    public void relayAlertsThrough(PeerChannel peers) {
+        alertmanagerClient.ifPresent(client -> client.relayThrough(peers));
     }
 
     /// A download runs as one step, because a simulated thread must not wait for a real socket.

@@ -14,10 +14,12 @@ import tocsin.server.member.Member;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
+import tocsin.server.member.rules.RoutedStorages;
 import tocsin.silence.SilenceRequest;
 import tocsin.storage.local.LocalStore;
 import tocsin.testkit.Skewed;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,7 @@ final class SimMember {
     private final String name;
     private final SimSetup setup;
     private final SimEnvironment environment;
+    private final Map<String, RoutedStorages.Served> storages;
     private final Member member;
     private boolean listening;
 
@@ -42,6 +45,7 @@ final class SimMember {
         this.name = name;
         this.setup = cluster.setup;
         this.environment = environment;
+        this.storages = setup.storages.apply(environment);
         MemberSettings settings =
                 setup.settings(
                         directory,
@@ -56,7 +60,7 @@ final class SimMember {
                     opened.complete(started);
                     started.awaitPeers();
                     listening = true;
-                    started.start(setup.storages, () -> {});
+                    started.start(storages, () -> {});
                     return started;
                 });
         cluster.time.settle();
@@ -91,12 +95,23 @@ final class SimMember {
     /// Applies the setup's current configuration.
     void reload() {
         Configuration read = setup.configuration;
-        environment.threads.execute(() -> member.apply(read, setup.storages));
+        environment.threads.execute(() -> member.apply(read, storages));
     }
 
     /// Writes samples as a sender does, and responds with those that were refused.
     CompletableFuture<List<SampleSink.Refused>> write(List<Sample> samples) {
         return call(() -> store().append(samples));
+    }
+
+    /// Like [#write], for a sender that retries. The response is empty if the disk has failed.
+    CompletableFuture<Optional<List<SampleSink.Refused>>> tryToWrite(List<Sample> samples) {
+        return call(() -> {
+            try {
+                return Optional.of(store().append(samples));
+            } catch (UncheckedIOException _) {
+                return Optional.empty();
+            }
+        });
     }
 
     /// Posts an alert. The response says when it is stored, or that the disk refused it.

@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.alertmanagers.Alertmanagers;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.internal.CatchUpWait;
@@ -47,7 +48,7 @@ import java.util.random.RandomGenerator;
 final class SimSetup {
     static final String EXTERNAL_URL = "http://tocsin";
 
-    private static final Network NETWORK =
+    static final Network NETWORK =
             Network.neverUsed(
                     new Network.Rules(
                             Destinations.DEFAULT,
@@ -71,7 +72,11 @@ final class SimSetup {
     AlertSink alertmanagers = _ -> {};
     Calendars.Loader calendars = new CalendarDownloads(NETWORK);
 
-    Map<String, RoutedStorages.Served> storages = Map.of();
+    /// Opens a process's access to the external storages, by name.
+    Function<SimEnvironment, Map<String, RoutedStorages.Served>> storages = _ -> Map.of();
+
+    /// Opens a process's client for external Alertmanagers, which replaces [#alertmanagers].
+    Function<SimEnvironment, Optional<Alertmanagers>> alertmanagerClient = _ -> Optional.empty();
 
     /// Whether a member knows the size of its cluster, as it does from `--cluster.peer`. Without
     /// that, it always sees a majority.

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
+import tocsin.problem.internal.ProblemKind;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,6 +129,26 @@ final class MemberProblemsTest {
         site.pass(1);
         List.of("a", "b").forEach(site.cluster::start);
         assertThat(site.pass(20)).isEmpty();
+    }
+
+    @Test
+    void theSurvivorOfScalingDownSaysWhatItHoldsBack() {
+        site = new ProblemSite(3, ROUTES, "{}", NO_RULES);
+        site.cluster.names().forEach(site.cluster::crash);
+        site.cluster.start("a");
+
+        assertThat(site.pass(20)).isEmpty();
+        assertThat(site.first().member().problems())
+                .filteredOn(each -> each.problem().kind() == ProblemKind.NO_MAJORITY)
+                .singleElement()
+                .satisfies(each -> {
+                    assertThat(each.problem().summary()).contains("dead Prometheus");
+                    assertThat(each.problem().advice()).contains("--cluster.peer");
+                });
+
+        site.cluster.start("b");
+        site.pass(1);
+        assertThat(site.problems()).doesNotContain("no_majority quiet");
     }
 
     private void setClock(Duration skew) {

@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -16,12 +18,15 @@ import java.util.random.RandomGenerator;
 final class SimSender {
     private static final Duration BACKOFF = Duration.ofMillis(100);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_SAMPLES = 100;
 
     private final SimCluster cluster;
     private final RandomGenerator random;
     private final ArrayDeque<Sample> queue = new ArrayDeque<>();
     private final List<Accepted> accepted = new ArrayList<>();
+    private Optional<SimMember> connection = Optional.empty();
+    private boolean keepsConnection;
     private boolean sending;
     private boolean stalled;
     private Function<Instant, Duration> delays = _ -> Duration.ZERO;
@@ -98,8 +103,15 @@ final class SimSender {
         attempt(batch);
     }
 
+    /// Keeps a connection to one member until a request fails or times out, as behind a Service.
+    void connectTo(SimMember member) {
+        keepsConnection = true;
+        connection = Optional.of(member);
+    }
+
     private void attempt(List<Sample> batch) {
-        cluster.balance(random)
+        connection
+                .or(() -> cluster.balance(random))
                 .ifPresentOrElse(
                         member -> write(member, batch),
                         () ->
@@ -109,32 +121,45 @@ final class SimSender {
     }
 
     private void write(SimMember member, List<Sample> batch) {
-        CompletableFuture<?> response =
-                member.write(batch)
-                        .thenAccept(refused -> {
-                            if (!refused.isEmpty()) {
-                                throw new IllegalStateException(
-                                        member.name() + " refused " + refused);
-                            }
-                            accepted.add(new Accepted(cluster.time.now(), member.name(), batch));
-                            sending = false;
-                            next();
-                        });
-        retryIfLost(member, response, batch);
+        connection = Optional.of(member).filter(_ -> keepsConnection);
+        CompletableFuture<Optional<List<Refused>>> response = member.tryToWrite(batch);
+        CompletableFuture<?> handled =
+                response.thenAccept(refused -> {
+                    if (refused.isEmpty()) {
+                        cluster.time.after(BACKOFF, () -> reconnect(batch));
+                        return;
+                    }
+                    if (!refused.get().isEmpty()) {
+                        throw new IllegalStateException(
+                                member.name() + " refused " + refused.get());
+                    }
+                    accepted.add(new Accepted(cluster.time.now(), member.name(), batch));
+                    sending = false;
+                    next();
+                });
+        retryIfLost(member, handled, cluster.time.now().plus(TIMEOUT), batch);
     }
 
-    /// A crash resets the connection.
-    private void retryIfLost(SimMember member, CompletableFuture<?> response, List<Sample> batch) {
+    /// A crash resets the connection. Only a sender that keeps its connection has a timeout.
+    private void retryIfLost(
+            SimMember member, CompletableFuture<?> response, Instant deadline, List<Sample> batch) {
         cluster.time.after(
                 BACKOFF,
                 () -> {
                     if (response.isDone()) {
                         response.join();
-                    } else if (member.loop().isDead()) {
-                        attempt(batch);
+                    } else if (member.loop().isDead()
+                            || (keepsConnection && cluster.time.now().isAfter(deadline))) {
+                        response.cancel(false);
+                        reconnect(batch);
                     } else {
-                        retryIfLost(member, response, batch);
+                        retryIfLost(member, response, deadline, batch);
                     }
                 });
+    }
+
+    private void reconnect(List<Sample> batch) {
+        connection = Optional.empty();
+        attempt(batch);
     }
 }

@@ -2,6 +2,8 @@ package tocsin.server.member;
 
 import org.slf4j.LoggerFactory;
 
+import tocsin.alertmanagers.Alertmanagers;
+import tocsin.mesh.wire.Lane;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.rules.RuleGroupSpec;
@@ -20,6 +22,7 @@ import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
+import tocsin.server.member.health.MemberHealth;
 import tocsin.server.member.memory.MemoryPart;
 import tocsin.server.member.problems.DetectorAlerts;
 import tocsin.server.member.problems.ProblemsPart;
@@ -62,6 +65,7 @@ public final class Member {
     private final SilencesPart silences;
     private final OnCallPart onCall;
     private final RulesPart rules;
+    private final MemberHealth health;
     private final MemoryPart memory;
     private final TeamsPart teams;
     private final ProblemsPart problems;
@@ -111,6 +115,11 @@ public final class Member {
                         config.own(),
                         settings.externalUrl(),
                         environment);
+        health = new MemberHealth(mesh, store.store(), rules, environment);
+        if (!settings.shadowMode()) {
+            mesh.channel(Alertmanagers.RELAY_CAPABILITY, Lane.BULK)
+                    .ifPresent(environment.outputs()::relayAlertsThrough);
+        }
         sources =
                 new SourcesPart(
                         new SourcesPart.Joined(store, mesh, ingestion, pipeline, rules, alerts),
@@ -122,7 +131,7 @@ public final class Member {
                 new ProblemsPart(
                         new ProblemsPart.Joined(
                                 config, store, mesh, ingestion, pipeline, onCall, rules, sources,
-                                builtIn, teams),
+                                builtIn, teams, health),
                         alerts,
                         settings,
                         environment);
@@ -184,6 +193,7 @@ public final class Member {
         running = true;
         load(config.current());
         sources.start();
+        health.start();
         problems.start();
     }
 
@@ -333,6 +343,10 @@ public final class Member {
 
     public RulesPart rules() {
         return rules;
+    }
+
+    public MemberHealth health() {
+        return health;
     }
 
     public MemoryPart memory() {

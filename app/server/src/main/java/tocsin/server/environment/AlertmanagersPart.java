@@ -10,6 +10,7 @@ import tocsin.alertmanagers.Alerting;
 import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.alertmanagers.AlertmanagersMetrics;
+import tocsin.cluster.PeerChannel;
 import tocsin.config.TocsinFile;
 import tocsin.history.internal.RejectionRecorder;
 import tocsin.http.Network;
@@ -102,6 +103,10 @@ public final class AlertmanagersPart implements AlertSink {
 
         alertmanagers.useTenantLabel(own.scopes().label());
         alertmanagers.use(alerting.relabel(), ready);
+    }
+
+    void relayThrough(PeerChannel peers) {
+        alertmanagers.relayThrough(peers);
     }
 
     /// Records failed sends in the history, for explanations.

@@ -1,6 +1,7 @@
 package tocsin.server.environment;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.PeerChannel;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.History;
 import tocsin.loop.EventLoop;
@@ -34,6 +35,11 @@ public record ProcessOutputs(
         metrics.watch(routing.pipeline().receivers());
         trends.serve(routing.pipeline().receivers());
         return telemetry.use(routing);
+    }
+
+    @Override
+    public void relayAlertsThrough(PeerChannel peers) {
+        alertmanagers.relayThrough(peers);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -163,6 +164,11 @@ final class OutgoingResults {
         }
 
         @Override
+        public Optional<String> check() {
+            return withoutTenant.check();
+        }
+
+        @Override
         public SampleSink sinkOf(RuleGroupSpec group) {
             return group.scope()
                     .<SampleSink>map(scope ->
@@ -182,6 +188,20 @@ final class OutgoingResults {
         }
 
         @Override
+        public Optional<String> check() {
+            try {
+                return queue().check();
+            } catch (StartException | IOException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        }
+
+        private RemoteWriteSink queue() throws StartException, IOException {
+            RemoteWriteSink queue = all.queues.get(team);
+            return queue == null ? all.open(team) : queue;
+        }
+
+        @Override
         public List<Refused> append(List<Sample> samples) {
             return appendEach(List.of(samples)).getFirst().refused();
         }
@@ -189,8 +209,7 @@ final class OutgoingResults {
         @Override
         public List<Receipt> appendEach(List<List<Sample>> results) {
             try {
-                RemoteWriteSink queue = all.queues.get(team);
-                return (queue == null ? all.open(team) : queue).appendEach(results);
+                return queue().appendEach(results);
             } catch (StartException | IOException e) {
                 return results.stream()
                         .map(samples -> refusal(samples, String.valueOf(e.getMessage())))

@@ -221,7 +221,7 @@ public final class Assembly {
                         WebSetup.watch(lifecycle),
                         Instant.now());
         var readiness = new HealthCheckRegistry();
-        readiness.register("durability", new DurabilityCheck(member.mesh()::diskError));
+        readiness.register("durability", new DurabilityCheck(member.health()::diskError));
         var otherSites = new OtherSites(options.web().corsOrigins(), InstantSource.system());
         otherSites.warnIfOpen(security);
         HttpSettings web = WebSetup.settings(options.web()).withMemory(budget).allowing(otherSites);

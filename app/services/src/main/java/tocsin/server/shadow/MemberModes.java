@@ -188,6 +188,11 @@ public final class MemberModes implements Peers {
     }
 
     @Override
+    public boolean isFit() {
+        return cluster.isFit();
+    }
+
+    @Override
     public boolean isStarting(String peer) {
         return cluster.isStarting(peer);
     }

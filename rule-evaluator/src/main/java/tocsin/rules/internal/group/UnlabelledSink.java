@@ -3,6 +3,7 @@ package tocsin.rules.internal.group;
 import tocsin.rules.SampleSink;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Writes a tenant's results without the scope's label, as a multi-tenant storage keeps them. Only
@@ -32,6 +33,11 @@ public record UnlabelledSink(SampleSink tenant, String label) implements SampleS
     @Override
     public BooleanSupplier whenSent() {
         return tenant.whenSent();
+    }
+
+    @Override
+    public Optional<String> check() {
+        return tenant.check();
     }
 
     private List<Sample> unlabelled(List<Sample> samples) {

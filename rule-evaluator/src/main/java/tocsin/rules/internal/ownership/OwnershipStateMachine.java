@@ -111,6 +111,9 @@ public final class OwnershipStateMachine {
     /// Whether another member has owned the group since this one last took it or evaluated it.
     private boolean ownedElsewhere;
 
+    /// The epoch in which this member took the group from a live owner that had stepped aside.
+    private long takenFromUnfitAt = -1;
+
     private boolean recheckScheduled;
 
     public OwnershipStateMachine(
@@ -159,6 +162,12 @@ public final class OwnershipStateMachine {
 
     public long epoch() {
         return assignment().map(GroupAssignment::epoch).orElse(0L);
+    }
+
+    /// Whether the previous owner has stepped aside. Its errors were then its own, and say nothing
+    /// about the storage.
+    public boolean followsUnfitOwner() {
+        return takenFromUnfitAt == epoch();
     }
 
     public boolean isDegraded() {
@@ -230,7 +239,10 @@ public final class OwnershipStateMachine {
             recheckSoon();
         } else {
             claimBackoff.restart();
+            boolean wasLeft =
+                    assignment().map(GroupAssignment::owner).filter(members::isAside).isPresent();
             assign(context.self(), Reason.NO_OWNER);
+            takenFromUnfitAt = wasLeft ? epoch() : -1;
         }
     }
 

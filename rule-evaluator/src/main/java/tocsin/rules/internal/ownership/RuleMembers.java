@@ -87,6 +87,13 @@ public final class RuleMembers {
         return member.equals(cluster.self()) || cluster.isSteady(member);
     }
 
+    /// Whether a peer is live, and has said that it takes no groups.
+    boolean isAside(String member) {
+        return !member.equals(cluster.self())
+                && live().contains(member)
+                && status(member).filter(status -> !status.ready()).isPresent();
+    }
+
     public List<String> ready() {
         return live().stream()
                 .filter(member -> status(member).filter(MemberStatus::ready).isPresent())
@@ -145,7 +152,7 @@ public final class RuleMembers {
 
     private MemberStatus ownStatus(Instant at) {
         return new MemberStatus(
-                ready && !cluster.hasWrongClock(),
+                ready && cluster.isFit(),
                 coverage.completeSince(),
                 routingHash,
                 List.copyOf(local.values()),
@@ -229,7 +236,7 @@ public final class RuleMembers {
                                 holders.add(new Holder(member, status.completeSince(), loaded)));
             }
         }
-        if (holders.size() > 1 && cluster.hasWrongClock()) {
+        if (holders.size() > 1 && !cluster.isFit()) {
             holders.removeIf(holder -> holder.name().equals(cluster.self()));
         }
         return holders;

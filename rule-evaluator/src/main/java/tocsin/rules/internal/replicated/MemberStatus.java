@@ -5,7 +5,7 @@ import java.util.List;
 
 /// What a member advertises so that all members choose the same owners.
 ///
-/// @param ready false while the member starts or stops, or has a wrong clock
+/// @param ready false while the member starts or stops, or is not fit
 /// @param completeSince its [tocsin.rules.SampleCoverage]
 /// @param routingHash the hash of its Alertmanager configuration
 

@@ -2,6 +2,7 @@ package tocsin.rules.internal.schedule;
 
 import tocsin.cluster.ClusterTiming;
 import tocsin.rules.RuleSettings;
+import tocsin.rules.StorageAccess;
 import tocsin.rules.internal.evaluation.GroupEvaluator;
 import tocsin.rules.internal.evaluation.GroupRun;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
@@ -45,6 +47,8 @@ final class GroupScheduler
     /// A new owner repeats one evaluation to learn which series exist. After a failure it repeats
     /// this many, whose results may still be in the previous owner's remote-write queue.
     private static final int REWRITTEN = 2;
+
+    private static final Duration HANGS_AFTER = Duration.ofSeconds(10);
 
     private final RuleGroup group;
     private final RuleContext context;
@@ -180,6 +184,31 @@ final class GroupScheduler
         return due.stream().anyMatch(Tick::isPast);
     }
 
+    /// A query that hangs makes its storage suspect long before it times out.
+    Stream<StorageAccess> storageAccess() {
+        if (group.readsPushedSamples() || group.isShadow() || group.rules().isEmpty()) {
+            return Stream.of();
+        }
+        boolean hangs =
+                running && current.filter(run -> run.took().compareTo(HANGS_AFTER) > 0).isPresent();
+        boolean isOwner = ownership.isOwner();
+        boolean allFailed = failedRules().size() == group.rules().size();
+        boolean notStored =
+                group.rules().stream()
+                        .anyMatch(rule -> rule.state().lastWrite().problem().get().isPresent());
+        return Stream.of(
+                new StorageAccess(
+                        group.spec(),
+                        StorageAccess.Kind.QUERY,
+                        isOwner && (hangs || allFailed || !outage.isOver()),
+                        outage::queryError),
+                new StorageAccess(
+                        group.spec(),
+                        StorageAccess.Kind.WRITE,
+                        isOwner && notStored,
+                        group.sink()::check));
+    }
+
     /// Sets the groups that record this group's inputs.
     void waitsFor(Set<String> groups) {
         inputs = groups;
@@ -261,7 +290,9 @@ final class GroupScheduler
         context.progress()
                 .of(stateKey)
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
-        context.progress().of(stateKey).ifPresent(outage::continueFrom);
+        if (!ownership.followsUnfitOwner()) {
+            context.progress().of(stateKey).ifPresent(outage::continueFrom);
+        }
         // The last results of a failed owner may be on its disk only, or beside those of a rival.
         boolean lacksResults = recovery.wasSkipped() || (!handedOver && recovery.followsFault());
         // A changed group goes to whichever member loads it first, while its owner keeps sending.

@@ -16,6 +16,7 @@ import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleCoverage;
+import tocsin.rules.StorageAccess;
 import tocsin.rules.internal.evaluation.RuleContext;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGraph;
@@ -348,6 +349,13 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     @Override
     public CompletableFuture<List<List<String>>> cycles() {
         return context.loop().ask(() -> graph.cycles());
+    }
+
+    @Override
+    public CompletableFuture<List<StorageAccess>> storageAccess() {
+        return context.loop()
+                .ask(() ->
+                        groups.values().stream().flatMap(GroupScheduler::storageAccess).toList());
     }
 
     @Override

@@ -8,6 +8,7 @@ import tocsin.duration.internal.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
+import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleHealth;
 import tocsin.rules.RuleSettings;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Keeps a group from being evaluated while its remote storage is down, and until the storage's
@@ -228,12 +230,23 @@ final class StorageOutage {
         }
     }
 
+    /// Why this member cannot query the storage, if so. It blocks, on any thread.
+    Optional<String> queryError() {
+        String firstRule = group.rules().getFirst().spec().expression();
+        return unlessUnexpected(
+                () -> probeError().flatMap(_ -> errorOfNew(storage -> storage.compile(firstRule))));
+    }
+
     private Optional<String> probeError() {
-        Expression probe = context.expressions().expressionsOf(group.spec()).probe();
+        return errorOfNew(Expressions::probe);
+    }
+
+    private Optional<String> errorOfNew(Function<Expressions, Expression> compile) {
+        Expression expression = compile.apply(context.expressions().expressionsOf(group.spec()));
         try {
-            return errorOf(probe);
+            return errorOf(expression);
         } finally {
-            probe.close();
+            expression.close();
         }
     }
 

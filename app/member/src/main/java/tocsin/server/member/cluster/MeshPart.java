@@ -3,6 +3,7 @@ package tocsin.server.member.cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.alertmanagers.Alertmanagers;
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.PeerChannel;
@@ -29,7 +30,6 @@ import tocsin.storage.replication.SampleReplication;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +49,9 @@ public final class MeshPart {
 
     /// The capability of members that report how their files differ from what they run.
     public static final String FILE_DIFFERENCES = "file-differences";
+
+    /// The capability of members that compare their faults with a peer's.
+    public static final String FAULT_REPORTS = "fault-reports";
 
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -118,9 +121,13 @@ public final class MeshPart {
                                 Mesh.REPAIR_ROUNDS,
                                 HistoryReplication.CAPABILITY,
                                 FILE_DIFFERENCES,
+                                FAULT_REPORTS,
                                 SCOPES,
                                 GROUP_KEYS,
                                 LABEL_VARIABLES));
+        if (!settings.shadowMode()) {
+            capabilities.add(Alertmanagers.RELAY_CAPABILITY);
+        }
         if (settings.hasTenants()) {
             capabilities.add(TENANT_GROUPS);
         }
@@ -293,7 +300,8 @@ public final class MeshPart {
         long started = environment.monotonicNanos();
         ClusterView view = cluster(loop);
         Duration roundTrip =
-                CompletableFuture.supplyAsync(() -> slowestRoundTrip(view), loop).join();
+                CompletableFuture.supplyAsync(() -> view.longestLag().plus(view.backlog()), loop)
+                        .join();
         Duration limit =
                 Collections.min(
                         List.of(
@@ -303,15 +311,6 @@ public final class MeshPart {
                 && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
             environment.sleep(POLL_INTERVAL);
         }
-    }
-
-    private static Duration slowestRoundTrip(ClusterView view) {
-        Duration lag =
-                view.live().stream()
-                        .map(view::lag)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Duration.ZERO);
-        return lag.plus(view.backlog());
     }
 
     /// The live members, for use on `loop`.
@@ -329,7 +328,7 @@ public final class MeshPart {
         return logs.lastAlive() == 0;
     }
 
-    /// The current disk error, if any.
+    /// The error that keeps the maps from being written, if any.
     public Optional<String> diskError() {
         return logs.error();
     }

@@ -2,6 +2,7 @@ package tocsin.server.member.environment;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.durable.PendingWrites;
 import tocsin.history.History;
 import tocsin.loop.BlockingScheduler;
 import tocsin.loop.EventLoop;
@@ -65,6 +66,11 @@ public interface Environment {
 
     /// The largest size of the heap, in bytes.
     long maxHeap();
+
+    /// Tracks the writes of the sample store to its WAL.
+    default PendingWrites walWrites() {
+        return new PendingWrites(this::monotonicNanos);
+    }
 
     /// The process's CPU limit in millicores, if it has one.
     OptionalInt cpuLimit();

@@ -1,6 +1,7 @@
 package tocsin.server.member.environment;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.PeerChannel;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.History;
 import tocsin.loop.EventLoop;
@@ -21,6 +22,10 @@ public interface Outputs {
 
     /// The external Alertmanagers, which get the alerts of rules before any relabelling.
     AlertSink alertmanagers();
+
+    /// Lets the peers post to an external Alertmanager that this member cannot reach, and the other
+    /// way round.
+    void relayAlertsThrough(PeerChannel peers);
 
     /// Connects to the Alertmanager that shadow mode follows.
     AlertmanagerClient shadowedAlertmanager() throws StartException;

@@ -6,13 +6,14 @@ import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.Problem.State;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.health.MemberHealth;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds wrong clocks, and the faults of this member's disk.
-record MachineFaults(MeshPart mesh) implements Detector {
+/// Finds wrong clocks, the faults of this member's disk, and why it has stepped aside.
+record MachineFaults(MeshPart mesh, MemberHealth health) implements Detector {
     @Override
     public List<Problem> find(Instant now) {
         String self = mesh.self();
@@ -31,7 +32,7 @@ record MachineFaults(MeshPart mesh) implements Detector {
                                         "The member "
                                                 + self
                                                 + " reports this. Check NTP on all members.")));
-        mesh.diskError()
+        health.diskError()
                 .ifPresent(error ->
                         found.add(
                                 new Problem(
@@ -41,6 +42,16 @@ record MachineFaults(MeshPart mesh) implements Detector {
                                         "The member %s cannot write to disk: %s"
                                                 .formatted(self, Problem.excerpt(error)),
                                         "Free space in its data directory, or replace the disk.")));
+        health.reasonToStepAside()
+                .ifPresent(reason ->
+                        found.add(
+                                Problem.quiet(
+                                        ProblemKind.STEPPED_ASIDE,
+                                        "This member leaves rules and notifications to its peers,"
+                                                + " because it "
+                                                + reason,
+                                        "It returns by itself a few minutes after that is"
+                                                + " fixed.")));
         return found;
     }
 }

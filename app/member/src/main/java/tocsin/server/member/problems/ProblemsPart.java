@@ -17,6 +17,7 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.Work;
+import tocsin.server.member.health.MemberHealth;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.rules.RulesPart;
 import tocsin.server.member.samples.SampleIngestion;
@@ -50,7 +51,8 @@ public final class ProblemsPart {
             RulesPart rules,
             SourcesPart sources,
             DetectorAlerts sent,
-            TeamStatus teams) {}
+            TeamStatus teams,
+            MemberHealth health) {}
 
     public ProblemsPart(
             Joined with, AlertSink alerts, MemberSettings settings, Environment environment) {
@@ -121,7 +123,7 @@ public final class ProblemsPart {
                 new RemovedRules(with.config()),
                 new StoppedSenders(with.store().store(), with.pipeline(), with.config()),
                 new LostPeers(with.mesh(), !settings.cluster().peers().isEmpty()),
-                new MachineFaults(with.mesh()),
+                new MachineFaults(with.mesh(), with.health()),
                 new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
                 _ -> loop.ask(with.onCall()::problems).get(),
                 with.sent());
@@ -144,6 +146,7 @@ public final class ProblemsPart {
                         ProblemKind.MIXED_MODES,
                         with.pipeline().modes()::mix,
                         "Run all members in the same mode."),
+                new NoMajority(with.mesh(), with.mesh().cluster(loop)),
                 _ -> configurations().stream().toList(),
                 _ -> with.sources().problems(),
                 _ ->

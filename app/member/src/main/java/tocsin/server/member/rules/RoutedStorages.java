@@ -135,6 +135,15 @@ public final class RoutedStorages {
         return recordedNames.getOrDefault(storage, Set.of());
     }
 
+    boolean hasExternal() {
+        return routes.byName().size() > 1;
+    }
+
+    /// The name of a group's storage.
+    public String nameOf(RuleGroupSpec group) {
+        return routes.storages().of(group);
+    }
+
     private Served serving(RuleGroupSpec group) {
         Routes now = routes;
         return now.named(now.storages().of(group));

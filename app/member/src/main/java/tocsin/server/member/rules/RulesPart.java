@@ -19,6 +19,7 @@ import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleCoverage;
+import tocsin.rules.StorageAccess;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
@@ -121,8 +122,8 @@ public final class RulesPart {
         }
 
         @Override
-        public boolean hasWrongClock() {
-            return cluster.hasWrongClock();
+        public boolean isFit() {
+            return cluster.isFit();
         }
 
         @Override
@@ -175,6 +176,11 @@ public final class RulesPart {
 
     public Map<String, Long> runningByTeam() throws InterruptedException {
         return await(rules.runningByTeam());
+    }
+
+    /// How the live groups use external storages.
+    public List<StorageAccess> storageAccess() throws InterruptedException {
+        return storages.hasExternal() ? await(rules.storageAccess()) : List.of();
     }
 
     /// The current state of all groups.

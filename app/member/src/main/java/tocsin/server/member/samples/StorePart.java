@@ -37,7 +37,8 @@ public record StorePart(
                                     settings,
                                     environment.registry(),
                                     environment.random(),
-                                    environment.memory()));
+                                    environment.memory(),
+                                    environment.walWrites()));
         } catch (NewerFormatException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,0 +1,25 @@
+package tocsin.server.member.health;
+
+import tocsin.labels.Scope;
+import tocsin.rules.StorageAccess;
+
+/// Something that a member cannot do. It is equal on all members that have it.
+///
+/// @param text completes "this member ...", and holds no error message or secret. Members compare
+///   it, so a release that rewords it sees an older peer's fault as another one
+record Fault(String text) implements Comparable<Fault> {
+    static final Fault CLOCK = new Fault("has a wrong clock");
+    static final Fault DISK = new Fault("cannot write to its disk");
+
+    /// A storage may refuse one team and serve another.
+    static Fault of(StorageAccess access, String storage) {
+        String verb = access.kind() == StorageAccess.Kind.QUERY ? "query" : "write to";
+        String team = access.group().scope().map(Scope::toString).map(" for "::concat).orElse("");
+        return new Fault("cannot " + verb + " the storage " + storage + team);
+    }
+
+    @Override
+    public int compareTo(Fault other) {
+        return text.compareTo(other.text);
+    }
+}

@@ -1,0 +1,161 @@
+package tocsin.server.member.health;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.cluster.PeerChannel;
+import tocsin.mesh.wire.Lane;
+import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.Work;
+import tocsin.server.member.rules.RulesPart;
+import tocsin.storage.local.LocalStore;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+
+/// Keeps this member's list of faults, compares it with those of its peers, and steps aside if they
+/// can do more. Thread-safe.
+public final class MemberHealth {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberHealth.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration REPLY_TIMEOUT = StorageChecks.TIMEOUT.plusSeconds(5);
+
+    private final MeshPart mesh;
+    private final LocalStore store;
+    private final Environment environment;
+    private final Executor threads;
+    private final StorageChecks storages;
+    private final Optional<PeerChannel> peers;
+
+    /// Confined to the thread of [#run].
+    private final StepAsidePolicy policy = new StepAsidePolicy();
+
+    private volatile Report report = new Report(false, Set.of());
+
+    /// The faults for which this member has stepped aside; empty while it works.
+    private volatile Set<Fault> reasons = Set.of();
+
+    public MemberHealth(MeshPart mesh, LocalStore store, RulesPart rules, Environment environment) {
+        this.mesh = mesh;
+        this.store = store;
+        this.environment = environment;
+        threads = environment.executor("health", Work.CONFIGURATION);
+        storages = new StorageChecks(rules, environment, threads);
+        peers = mesh.channel(MeshPart.FAULT_REPORTS, Lane.BULK);
+        peers.ifPresent(channel -> channel.serve(this::reply));
+    }
+
+    /// Begins to watch. Call it once the member evaluates and sends.
+    public void start() {
+        report = new Report(true, Set.of());
+        peers.ifPresent(channel -> threads.execute(() -> run(channel)));
+    }
+
+    /// Why this member cannot write its state or its samples, if so. Does not block.
+    public Optional<String> diskError() {
+        return mesh.diskError().or(store::walError);
+    }
+
+    /// Why this member leaves its work to its peers, as in "cannot write to its disk". Empty while
+    /// it works.
+    public Optional<String> reasonToStepAside() {
+        return Optional.of(reasons).filter(all -> !all.isEmpty()).map(MemberHealth::describe);
+    }
+
+    private static String describe(Set<Fault> faults) {
+        return String.join(", and ", faults.stream().map(Fault::text).toList());
+    }
+
+    private Set<Fault> machineFaults() {
+        var faults = new TreeSet<Fault>();
+        if (mesh.replication().hasWrongClock()) {
+            faults.add(Fault.CLOCK);
+        }
+        diskError().ifPresent(_ -> faults.add(Fault.DISK));
+        return faults;
+    }
+
+    private void run(PeerChannel channel) {
+        try {
+            while (true) {
+                environment.sleep(INTERVAL);
+                try {
+                    check(channel);
+                } catch (RuntimeException e) {
+                    LOG.error("Checking this member's health failed; it will be tried again", e);
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void check(PeerChannel channel) throws InterruptedException {
+        Set<Fault> faults = machineFaults();
+        if (!channel.peers().isEmpty()) {
+            var earlier = new TreeSet<>(reasons);
+            earlier.addAll(report.faults());
+            faults.addAll(storages.own(earlier));
+        }
+        boolean wasAside = policy.isAside();
+        report = new Report(!wasAside, faults);
+        List<Report> replies = faults.isEmpty() && !wasAside ? List.of() : ask(channel);
+        policy.update(faults, replies, environment.monotonicNanos());
+        report = new Report(!policy.isAside(), faults);
+        reasons = !policy.isAside() ? Set.of() : faults.isEmpty() ? reasons : faults;
+        mesh.replication().stepAside(policy.isAside());
+        if (policy.isAside() && !wasAside) {
+            LOG.atWarn()
+                    .addKeyValue("reason", "this member " + describe(faults))
+                    .log("Leaving rules and notifications to the peers");
+        } else if (wasAside && !policy.isAside()) {
+            LOG.atInfo().log("Evaluating rules and sending notifications again");
+        }
+    }
+
+    private List<Report> ask(PeerChannel channel) throws InterruptedException {
+        byte[] request = report.encode();
+        var replies = new ArrayList<CompletableFuture<Report>>();
+        for (String peer : new TreeSet<>(channel.peers())) {
+            replies.add(channel.request(peer, request, REPLY_TIMEOUT).thenApply(Report::decode));
+        }
+        environment.await(
+                CompletableFuture.allOf(replies.toArray(CompletableFuture[]::new)), REPLY_TIMEOUT);
+        return replies.stream()
+                .filter(reply -> reply.state() == Future.State.SUCCESS)
+                .map(CompletableFuture::resultNow)
+                .toList();
+    }
+
+    private CompletableFuture<byte[]> reply(byte[] request) {
+        var reply = new CompletableFuture<byte[]>();
+        threads.execute(() -> {
+            try {
+                reply.complete(compareWith(Report.decode(request)).encode());
+            } catch (InterruptedException | RuntimeException e) {
+                reply.completeExceptionally(e);
+            }
+        });
+        return reply;
+    }
+
+    /// A storage that the peer asks about is tried now. An older result could be from before an
+    /// outage that both have.
+    private Report compareWith(Report peer) throws InterruptedException {
+        var asked = new TreeSet<>(peer.faults());
+        asked.removeAll(Set.of(Fault.CLOCK, Fault.DISK));
+        var faults = new TreeSet<>(report.faults());
+        faults.removeAll(peer.faults());
+        faults.addAll(storages.shared(asked));
+        faults.addAll(machineFaults());
+        return new Report(report.isWorking(), faults);
+    }
+}

@@ -1,0 +1,135 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import tocsin.problem.internal.ProblemKind;
+import tocsin.simulation.SickMemberRun.Sickness;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// A member that lives and cannot work costs no more pages than one that was killed.
+@Tag("long")
+final class SickMemberTest {
+    private static final int SEEDS = Integer.getInteger("tocsin.sick.seeds", 1);
+    private static final int FIRST_SEED = Integer.getInteger("tocsin.sick.first", 0);
+    private static final Duration ALLOWED_DELAY = Duration.ofMinutes(2);
+
+    /// Members that all have the same wrong clock agree with each other.
+    private static final List<Sickness> OF_ALL =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Sickness.KILLED, Sickness.WRONG_CLOCK)));
+
+    static IntStream seeds() {
+        return IntStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSickMemberCostsNoMoreThanADeadOne(int seed) throws IOException {
+        SickMemberRun.Result dead = SickMemberRun.ofOne(seed, Sickness.KILLED);
+        assertThat(dead.pages().keySet()).as("seed %d", seed).isEqualTo(dead.incidents());
+        for (Sickness sickness : EnumSet.complementOf(EnumSet.of(Sickness.KILLED))) {
+            assertNoWorse(SickMemberRun.ofOne(seed, sickness), dead, sickness + ", seed " + seed);
+        }
+    }
+
+    private static void assertNoWorse(
+            SickMemberRun.Result sick, SickMemberRun.Result dead, String run) {
+        dead.pages()
+                .forEach((incident, times) -> {
+                    List<Instant> actual = sick.pages().getOrDefault(incident, List.of());
+                    assertThat(actual)
+                            .as("pages of %s, %s", incident, run)
+                            .hasSizeBetween(1, times.size());
+                    assertThat(actual.getFirst())
+                            .as("page of %s, %s", incident, run)
+                            .isBefore(times.getFirst().plus(ALLOWED_DELAY));
+                });
+        for (Map.Entry<String, Instant> post : dead.forwarded().entrySet()) {
+            assertThat(sick.forwarded().get(post.getKey()))
+                    .as("post of %s to the Alertmanager, %s", post.getKey(), run)
+                    .isBefore(post.getValue().plus(ALLOWED_DELAY));
+        }
+        // A group that the balancer has moved stays where it is.
+        assertThat(sick.ownersAtTheEnd().values())
+                .as("members that own groups again, %s", run)
+                .containsAll(sick.ownersAtFirst().values());
+    }
+
+    /// A known limit: the results reach the storage after the rule that reads them has run.
+    @Test
+    void hangingWritesCanHideAShortIncidentOnARecordedSeries() throws IOException {
+        SickMemberRun.Result dead =
+                SickMemberRun.ofOneWithShortChainedIncidents(3, Sickness.KILLED);
+        SickMemberRun.Result sick =
+                SickMemberRun.ofOneWithShortChainedIncidents(3, Sickness.WRITES_HANG);
+
+        assertThat(dead.pages().keySet())
+                .filteredOn(incident -> !sick.pages().containsKey(incident))
+                .containsExactly("Chained6");
+    }
+
+    /// Each kind at least once, with a seed of its own.
+    static IntStream seedsOfAll() {
+        return IntStream.range(FIRST_SEED, FIRST_SEED + Math.max(SEEDS, OF_ALL.size()));
+    }
+
+    /// Rules that lack their samples or their storage page when the fault is over.
+    @ParameterizedTest
+    @MethodSource("seedsOfAll")
+    void nobodyStepsAsideIfAllAreSick(int seed) throws IOException {
+        Sickness sickness = OF_ALL.get(seed % OF_ALL.size());
+        String run = sickness + ", seed " + seed;
+
+        SickMemberRun.Result all = SickMemberRun.ofAll(seed, sickness);
+
+        assertThat(all.problems()).as(run).doesNotContain(ProblemKind.STEPPED_ASIDE);
+        // A group may follow the sender's samples, or the balancer.
+        assertThat(all.moves()).as(run).allSatisfy((_, moves) -> assertThat(moves).isOne());
+        assertThat(all.pages()).as(run).allSatisfy((_, times) -> assertThat(times).hasSize(1));
+        assertThat(all.pages().keySet())
+                .as(run)
+                .containsAll(
+                        all.incidents().stream()
+                                // The results of recording rules arrive too late for them.
+                                .filter(each -> !each.startsWith("Chained"))
+                                .toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FULL_DISK", "STALLED_DISK"})
+    void rulesOnARemoteStorageGoOnIfAllDisksFail(Sickness sickness) throws IOException {
+        SickMemberRun.Result dead = SickMemberRun.ofOne(0, Sickness.KILLED);
+        SickMemberRun.Result all = SickMemberRun.ofAll(0, sickness);
+
+        dead.pages()
+                .forEach((incident, times) -> {
+                    if (incident.startsWith("Remote") || incident.startsWith("Posted")) {
+                        assertThat(all.pages().get(incident).getFirst())
+                                .as(incident)
+                                .isBefore(times.getFirst().plus(ALLOWED_DELAY));
+                    }
+                });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FULL_DISK", "STALLED_DISK", "QUERIES_REFUSED", "WRITES_HANG"})
+    void aMemberSaysWhyItHasSteppedAside(Sickness sickness) throws IOException {
+        SickMemberRun.Result sick = SickMemberRun.ofOne(0, sickness);
+
+        assertThat(sick.problems()).contains(ProblemKind.STEPPED_ASIDE);
+        assertThat(sick.problems().contains(ProblemKind.DISK_FAILING))
+                .isEqualTo(sickness.name().endsWith("DISK"));
+    }
+}
