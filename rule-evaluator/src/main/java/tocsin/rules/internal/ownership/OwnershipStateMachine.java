@@ -338,9 +338,11 @@ public final class OwnershipStateMachine {
         }
     }
 
-    /// The owner and cost of a shared group, for balancing among these members.
+    /// The owner and cost of a shared group, for balancing among these members. Waiting for a
+    /// storage that takes no results is no load, so such a group of this member is left out.
     Optional<Balance.Placed> placement(List<String> ready) {
         return owner().filter(owner -> group.isShared() && ready.contains(owner))
+                .filter(_ -> !isOwner() || schedule.hasSentResults())
                 .map(owner ->
                         new Balance.Placed(
                                 key,
