@@ -65,15 +65,15 @@ final class SickMemberRun {
 
     /// @param pages when the receiver got each incident as firing
     /// @param forwarded when the external Alertmanager first did
-    /// @param moves how often each group changed its owner while all members had the fault
+    /// @param moves when each group changed its owner while all members had the fault, since its
+    ///   start
     record Result(
             Set<String> incidents,
             Map<String, List<Instant>> pages,
             Map<String, Instant> forwarded,
             Set<ProblemKind> problems,
-            Map<String, String> ownersAtFirst,
-            Map<String, String> ownersAtTheEnd,
-            Map<String, Integer> moves) {}
+            boolean victimHasGroupsAgain,
+            Map<String, List<Duration>> moves) {}
 
     private final SplittableRandom random;
     private final SimCluster cluster;
@@ -131,9 +131,8 @@ final class SickMemberRun {
             cluster.at(from.plus(FAULT), () -> heal(sickness, victims));
             cluster.time.advance(Duration.ofSeconds(80));
 
-            Map<String, String> first = owners();
-            var last = new TreeMap<>(first);
-            var moves = new TreeMap<String, Integer>();
+            Map<String, String> last = owners();
+            var moves = new TreeMap<String, List<Duration>>();
             while (cluster.time.now().isBefore(start.plus(LENGTH))) {
                 cluster.time.advance(Duration.ofSeconds(5));
                 for (SimMember member : cluster.live().values()) {
@@ -142,14 +141,16 @@ final class SickMemberRun {
                 if (hitsAll && cluster.time.now().isBefore(from.plus(FAULT))) {
                     owners().forEach((group, owner) -> {
                         if (!owner.equals(last.put(group, owner))) {
-                            moves.merge(group, 1, Integer::sum);
+                            moves.computeIfAbsent(group, _ -> new ArrayList<>())
+                                    .add(Duration.between(from, cluster.time.now()));
                         }
                     });
                 }
             }
             Map<String, Instant> forwarded = new TreeMap<>(services.forwarded);
             forwarded.keySet().retainAll(incidents);
-            return new Result(incidents, pages, forwarded, problems, first, owners(), moves);
+            return new Result(
+                    incidents, pages, forwarded, problems, owners().containsValue(victim), moves);
         }
     }
 

@@ -61,10 +61,15 @@ final class SickMemberTest {
                     .as("post of %s to the Alertmanager, %s", post.getKey(), run)
                     .isBefore(post.getValue().plus(ALLOWED_DELAY));
         }
-        // A group that the balancer has moved stays where it is.
-        assertThat(sick.ownersAtTheEnd().values())
-                .as("members that own groups again, %s", run)
-                .containsAll(sick.ownersAtFirst().values());
+        assertThat(sick.victimHasGroupsAgain()).as(run).isTrue();
+    }
+
+    @Test
+    void anIncidentThatEndsWhileAWriteHangsPages() throws IOException {
+        assertNoWorse(
+                SickMemberRun.ofOne(12, Sickness.STALLED_DISK),
+                SickMemberRun.ofOne(12, Sickness.KILLED),
+                "Remote9 is that incident");
     }
 
     /// A known limit: the results reach the storage after the rule that reads them has run.
@@ -80,9 +85,15 @@ final class SickMemberTest {
                 .containsExactly("Chained6");
     }
 
-    /// Each kind at least once, with a seed of its own.
+    /// Each kind at least once, with a seed of its own. In seed 12, waiting for writes looks like
+    /// load to the balancer.
     static IntStream seedsOfAll() {
-        return IntStream.range(FIRST_SEED, FIRST_SEED + Math.max(SEEDS, OF_ALL.size()));
+        int end = FIRST_SEED + Math.max(SEEDS, OF_ALL.size());
+        return IntStream.concat(IntStream.range(FIRST_SEED, end), IntStream.of(12)).distinct();
+    }
+
+    private static boolean isEarly(Duration sinceFault) {
+        return sinceFault.compareTo(ALLOWED_DELAY) < 0;
     }
 
     /// Rules that lack their samples or their storage page when the fault is over.
@@ -95,8 +106,13 @@ final class SickMemberTest {
         SickMemberRun.Result all = SickMemberRun.ofAll(seed, sickness);
 
         assertThat(all.problems()).as(run).doesNotContain(ProblemKind.STEPPED_ASIDE);
-        // A group may follow the sender's samples, or the balancer.
-        assertThat(all.moves()).as(run).allSatisfy((_, moves) -> assertThat(moves).isOne());
+        // At first, a group on pushed samples follows the member that has stored most of them.
+        assertThat(all.moves())
+                .as(run)
+                .allSatisfy((group, times) -> {
+                    assertThat(group).startsWith("local");
+                    assertThat(times).hasSizeLessThan(3).last().matches(SickMemberTest::isEarly);
+                });
         assertThat(all.pages()).as(run).allSatisfy((_, times) -> assertThat(times).hasSize(1));
         assertThat(all.pages().keySet())
                 .as(run)

@@ -83,6 +83,11 @@ public final class GroupRun {
         return Duration.ofNanos(context.loop().monotonicNanos() - startedNanos);
     }
 
+    /// Whether it is late only because this member's disk does not take its results.
+    public boolean waitsForDisk() {
+        return writer.isStuck();
+    }
+
     /// The number of rules that have finished.
     public int finished() {
         return done.cardinality();

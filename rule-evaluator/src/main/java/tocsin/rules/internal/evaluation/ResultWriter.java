@@ -38,6 +38,10 @@ final class ResultWriter {
     private final RuleGroup group;
     private final RuleContext context;
     private final List<Write> collected = new ArrayList<>();
+
+    /// When each append began that has not returned, on the monotonic clock.
+    private final List<Long> appending = new ArrayList<>();
+
     private int samples;
     private EventLoop.@Nullable Timer delay;
     private Duration remainingWait;
@@ -74,10 +78,13 @@ final class ResultWriter {
         collected.clear();
         samples = 0;
         List<List<Sample>> results = writes.stream().map(Write::samples).toList();
+        Long begun = context.loop().monotonicNanos();
+        appending.add(begun);
         var isOver = new AtomicBoolean();
         Consumer<List<Receipt>> proceed =
                 receipts -> {
                     if (!isOver.getAndSet(true)) {
+                        appending.remove(begun);
                         await(writes, receipts);
                     }
                 };
@@ -97,6 +104,13 @@ final class ResultWriter {
                                 proceed.accept(receipts);
                             };
                         });
+    }
+
+    /// Whether an append has been waiting for the disk for a whole interval.
+    boolean isStuck() {
+        return !appending.isEmpty()
+                && context.loop().monotonicNanos() - appending.getFirst()
+                        >= group.interval().toNanos();
     }
 
     private List<Receipt> append(List<List<Sample>> results) {

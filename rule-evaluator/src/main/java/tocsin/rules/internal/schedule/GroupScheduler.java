@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 
 /// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
-/// skipped. Evaluations missed during downtime or an outage of the storage run later, at their
-/// original timestamps. Confined to the rules loop.
+/// skipped. Evaluations missed during downtime, an outage of the storage or a hung write run later,
+/// at their original timestamps. Confined to the rules loop.
 final class GroupScheduler
         implements OwnershipStateMachine.Schedule,
                 SlotTimer.Listener,
@@ -365,6 +365,7 @@ final class GroupScheduler
 
     @Override
     public void onDue(Instant slot, long iterations) {
+        catchingUp |= running && current.filter(GroupRun::waitsForDisk).isPresent();
         if (running && ownership.isOwner()) {
             current.filter(run -> !isCatchingUp() || run.took().compareTo(interval) >= 0)
                     .ifPresent(run -> keepAlive(run, slot));
