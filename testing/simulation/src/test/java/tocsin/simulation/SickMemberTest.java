@@ -110,7 +110,10 @@ final class SickMemberTest {
         assertThat(all.moves())
                 .as(run)
                 .allSatisfy((group, times) -> {
-                    assertThat(group).startsWith("local");
+                    if (group.startsWith("central")) {
+                        assertThat(times).as("moves for balance").hasSize(1);
+                        return;
+                    }
                     assertThat(times).hasSizeLessThan(3).last().matches(SickMemberTest::isEarly);
                 });
         assertThat(all.pages()).as(run).allSatisfy((_, times) -> assertThat(times).hasSize(1));
