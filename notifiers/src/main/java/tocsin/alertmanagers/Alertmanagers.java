@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Sends alerts from rules to every discovered Alertmanager. Each has its own queue, so a slow one
@@ -128,7 +127,9 @@ public final class Alertmanagers {
         relay =
                 PeerRelay.over(
                         peers,
-                        post -> loop.ask(() -> postForPeer(post)).thenCompose(Function.identity()));
+                        post ->
+                                CompletableFuture.completedFuture(post)
+                                        .thenComposeAsync(this::postForPeer, loop));
     }
 
     private CompletableFuture<Boolean> postForPeer(PeerRelay.Post post) {

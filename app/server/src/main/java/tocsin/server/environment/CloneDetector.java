@@ -1,7 +1,8 @@
 package tocsin.server.environment;
 
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /// Decides which of two running members with the same generated name gives it up. A disk image
@@ -13,8 +14,11 @@ final class CloneDetector {
     private final String address;
     private final boolean hasMoved;
     private final LongSupplier monotonicNanos;
-    private OptionalLong firstMetNanos = OptionalLong.empty();
-    private long lastMetNanos;
+    private final AtomicReference<Optional<Meeting>> meeting =
+            new AtomicReference<>(Optional.empty());
+
+    /// Greetings without a long pause between them.
+    private record Meeting(long firstNanos, long lastNanos) {}
 
     /// @param previousAddress what the data directory's last process advertised; empty if unknown
     CloneDetector(String address, String previousAddress, LongSupplier monotonicNanos) {
@@ -25,14 +29,21 @@ final class CloneDetector {
 
     /// Notes a greeting from the other member, and returns whether this one is the clone. That is
     /// the one whose data directory has moved, or else the one with the higher address.
-    synchronized boolean isClone(String otherAddress) {
+    boolean isClone(String otherAddress) {
         long now = monotonicNanos.getAsLong();
-        if (firstMetNanos.isEmpty() || now - lastMetNanos > PATIENCE.toNanos()) {
-            firstMetNanos = OptionalLong.of(now);
-        }
-        lastMetNanos = now;
+        long first =
+                meeting.updateAndGet(before -> Optional.of(continued(before, now)))
+                        .orElseThrow()
+                        .firstNanos();
         return hasMoved
-                || (now - firstMetNanos.getAsLong() >= PATIENCE.toNanos()
-                        && address.compareTo(otherAddress) > 0);
+                || (now - first >= PATIENCE.toNanos() && address.compareTo(otherAddress) > 0);
+    }
+
+    private static Meeting continued(Optional<Meeting> before, long now) {
+        long first =
+                before.filter(last -> now - last.lastNanos() <= PATIENCE.toNanos())
+                        .map(Meeting::firstNanos)
+                        .orElse(now);
+        return new Meeting(first, now);
     }
 }

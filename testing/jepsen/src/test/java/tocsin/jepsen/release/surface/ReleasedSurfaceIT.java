@@ -37,7 +37,14 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES = Map.of();
+    private static final Map<String, String> NEW_TYPES =
+            Map.of(
+                    "tocsin.durable.PendingWrites",
+                            "a parameter of Wal.open, so that logs on one disk share what they know"
+                                    + " of it",
+                    "tocsin.durable.PendingWrites$Write", "the result of PendingWrites.begin",
+                    "tocsin.rules.StorageAccess", "the result of RuleManager.storageAccess",
+                    "tocsin.rules.StorageAccess$Kind", "a component of StorageAccess");
 
     @TempDir static Path offline;
     private static Build build;
