@@ -19,7 +19,7 @@ import java.util.Optional;
 /// routing tree during a rollout, may never flush a group, so no peer waits for it. Nor does one
 /// wait for a member that is not steady: one that is still slow after its start, or keeps coming
 /// and going. Confined to the loop of its map.
-public final class Duty implements Peers {
+public final class Duty extends ForwardingPeers {
     /// How long a member that starts slowly stays out of the order. Higher leaves more work to
     /// peers that may be just as slow; lower gives pages to a process that is still warming up.
     private static final Duration LONGEST_WARM_UP = Duration.ofMinutes(1);
@@ -38,6 +38,7 @@ public final class Duty implements Peers {
     /// Announces this member as not ready.
     public Duty(
             Peers peers, ReplicatedMap<String, Shift> statuses, EventLoop loop, Route routingTree) {
+        super(peers);
         this.peers = peers;
         this.statuses = statuses;
         this.loop = loop;
@@ -166,63 +167,8 @@ public final class Duty implements Peers {
     }
 
     @Override
-    public String self() {
-        return peers.self();
-    }
-
-    @Override
-    public List<String> live() {
-        return peers.live();
-    }
-
-    @Override
     public boolean isStandby() {
         return peers.isStandby();
-    }
-
-    @Override
-    public boolean isInMajority() {
-        return peers.isInMajority();
-    }
-
-    @Override
-    public boolean isInformed() {
-        return peers.isInformed();
-    }
-
-    @Override
-    public boolean hasWrongClock() {
-        return peers.hasWrongClock();
-    }
-
-    @Override
-    public boolean isFit() {
-        return peers.isFit();
-    }
-
-    @Override
-    public boolean isStarting(String peer) {
-        return peers.isStarting(peer);
-    }
-
-    @Override
-    public Duration lag(String peer) {
-        return peers.lag(peer);
-    }
-
-    @Override
-    public Duration backlog() {
-        return peers.backlog();
-    }
-
-    @Override
-    public boolean isFlapping(String peer) {
-        return peers.isFlapping(peer);
-    }
-
-    @Override
-    public boolean hasStalled() {
-        return peers.hasStalled();
     }
 
     @Override

@@ -3,7 +3,6 @@ package tocsin.notify;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 
-import java.time.Duration;
 import java.util.List;
 
 /// The cluster as delivery sees it: the live members, and which of them are ready to send.
@@ -58,67 +57,7 @@ public interface Peers extends ClusterView {
 
     /// The members of a cluster, all taken as ready to send.
     static Peers of(ClusterView cluster) {
-        return new Peers() {
-            @Override
-            public String self() {
-                return cluster.self();
-            }
-
-            @Override
-            public List<String> live() {
-                return cluster.live();
-            }
-
-            @Override
-            public boolean isInMajority() {
-                return cluster.isInMajority();
-            }
-
-            @Override
-            public boolean isInformed() {
-                return cluster.isInformed();
-            }
-
-            @Override
-            public boolean hasWrongClock() {
-                return cluster.hasWrongClock();
-            }
-
-            @Override
-            public boolean isFit() {
-                return cluster.isFit();
-            }
-
-            @Override
-            public boolean isStarting(String peer) {
-                return cluster.isStarting(peer);
-            }
-
-            @Override
-            public Duration lag(String peer) {
-                return cluster.lag(peer);
-            }
-
-            @Override
-            public Duration backlog() {
-                return cluster.backlog();
-            }
-
-            @Override
-            public boolean isFlapping(String peer) {
-                return cluster.isFlapping(peer);
-            }
-
-            @Override
-            public boolean hasStalled() {
-                return cluster.hasStalled();
-            }
-
-            @Override
-            public void watch(Runnable listener) {
-                cluster.watch(listener);
-            }
-        };
+        return new ForwardingPeers(cluster);
     }
 
     /// A member without peers.
