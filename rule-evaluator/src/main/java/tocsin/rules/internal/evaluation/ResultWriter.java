@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Writes the results of one evaluation of a group, several rules' at a time.
@@ -39,8 +38,8 @@ final class ResultWriter {
     private final RuleContext context;
     private final List<Write> collected = new ArrayList<>();
 
-    /// When each append began that has not returned, on the monotonic clock.
-    private final List<Long> appending = new ArrayList<>();
+    /// The appends that have neither returned nor timed out, oldest first.
+    private final List<Append> appending = new ArrayList<>();
 
     private int samples;
     private EventLoop.@Nullable Timer delay;
@@ -48,6 +47,8 @@ final class ResultWriter {
 
     /// @param then runs in a later task of the loop
     record Write(Rule rule, List<Sample> samples, Consumer<Receipt> then) {}
+
+    private record Append(List<Write> writes, long begunNanos) {}
 
     ResultWriter(RuleGroup group, RuleContext context) {
         this.group = group;
@@ -78,22 +79,14 @@ final class ResultWriter {
         collected.clear();
         samples = 0;
         List<List<Sample>> results = writes.stream().map(Write::samples).toList();
-        Long begun = context.loop().monotonicNanos();
-        appending.add(begun);
-        var isOver = new AtomicBoolean();
-        Consumer<List<Receipt>> proceed =
-                receipts -> {
-                    if (!isOver.getAndSet(true)) {
-                        appending.remove(begun);
-                        await(writes, receipts);
-                    }
-                };
+        var append = new Append(writes, context.loop().monotonicNanos());
+        appending.add(append);
         // A disk that hangs must not keep the group from its next evaluations.
         EventLoop.Timer timeout =
                 context.loop()
                         .after(
                                 PendingWrites.HUNG_AFTER,
-                                () -> proceed.accept(refused(results, "the write has hung")));
+                                () -> appended(append, refused(results, "the write has hung")));
         context.tasks()
                 .run(
                         writes.getFirst().rule().origin().series().isPresent(),
@@ -101,15 +94,22 @@ final class ResultWriter {
                             List<Receipt> receipts = append(results);
                             return () -> {
                                 timeout.cancel();
-                                proceed.accept(receipts);
+                                appended(append, receipts);
                             };
                         });
+    }
+
+    /// A result that comes after the timeout is ignored.
+    private void appended(Append append, List<Receipt> receipts) {
+        if (appending.remove(append)) {
+            await(append.writes(), receipts);
+        }
     }
 
     /// Whether an append has been waiting for the disk for a whole interval.
     boolean isStuck() {
         return !appending.isEmpty()
-                && context.loop().monotonicNanos() - appending.getFirst()
+                && context.loop().monotonicNanos() - appending.getFirst().begunNanos()
                         >= group.interval().toNanos();
     }
 

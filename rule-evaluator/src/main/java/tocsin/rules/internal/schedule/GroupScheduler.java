@@ -184,29 +184,37 @@ final class GroupScheduler
         return due.stream().anyMatch(Tick::isPast);
     }
 
-    /// A query that hangs makes its storage suspect long before it times out.
+    /// Only the owner's evaluations say anything about this member's way to the storage.
     Stream<StorageAccess> storageAccess() {
         if (group.readsPushedSamples() || group.isShadow() || group.rules().isEmpty()) {
             return Stream.of();
         }
-        boolean hangs =
-                running && current.filter(run -> run.took().compareTo(HANGS_AFTER) > 0).isPresent();
         boolean isOwner = ownership.isOwner();
-        boolean allFailed = failedRules().size() == group.rules().size();
-        boolean notStored =
-                group.rules().stream()
-                        .anyMatch(rule -> rule.state().lastWrite().problem().get().isPresent());
         return Stream.of(
                 new StorageAccess(
                         group.spec(),
                         StorageAccess.Kind.QUERY,
-                        isOwner && (hangs || allFailed || !outage.isOver()),
+                        isOwner && areQueriesSuspect(),
                         outage::queryError),
                 new StorageAccess(
                         group.spec(),
                         StorageAccess.Kind.WRITE,
-                        isOwner && notStored,
+                        isOwner && areWritesSuspect(),
                         group.sink()::check));
+    }
+
+    /// A query that hangs is suspect long before it times out.
+    private boolean areQueriesSuspect() {
+        boolean hangs =
+                running && current.filter(run -> run.took().compareTo(HANGS_AFTER) > 0).isPresent();
+        return hangs
+                || !outage.isOver()
+                || group.rules().stream().allMatch(rule -> rule.state().hasFailed());
+    }
+
+    private boolean areWritesSuspect() {
+        return group.rules().stream()
+                .anyMatch(rule -> rule.state().lastWrite().problem().get().isPresent());
     }
 
     /// Sets the groups that record this group's inputs.
