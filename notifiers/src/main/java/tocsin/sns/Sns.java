@@ -1,5 +1,6 @@
 package tocsin.sns;
 
+import tocsin.alert.internal.PhoneNumbers;
 import tocsin.http.Answer;
 import tocsin.http.Answers;
 import tocsin.http.HttpSender;
@@ -14,7 +15,6 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.internal.PhoneNumbers;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;

@@ -1,6 +1,7 @@
 package tocsin.problem.internal;
 
 import tocsin.alert.Alert;
+import tocsin.alert.internal.PhoneNumbers;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 
@@ -9,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Something that is wrong now. It holds no secret or phone number.
@@ -26,7 +26,6 @@ public record Problem(
 
     private static final int MAX_NAMES = 5;
     private static final int MAX_ERROR = 300;
-    private static final Pattern PHONE_NUMBER = Pattern.compile("\\+?\\d(?:[ ()-]{0,2}\\d){6,20}");
 
     /// Whether a problem needs an alert.
     public enum State {
@@ -92,10 +91,7 @@ public record Problem(
     /// Shortens an error that is already without secrets. A gateway may have quoted a phone number
     /// in it.
     public static String excerpt(String error) {
-        String line =
-                PHONE_NUMBER
-                        .matcher(error.replaceAll("[\\s\\p{Cntrl}]+", " ").strip())
-                        .replaceAll("(number)");
+        String line = PhoneNumbers.hide(error.replaceAll("[\\s\\p{Cntrl}]+", " ").strip());
         return line.codePointCount(0, line.length()) > MAX_ERROR
                 ? line.substring(0, line.offsetByCodePoints(0, MAX_ERROR)) + "..."
                 : line;

@@ -1,10 +1,14 @@
 package tocsin.http;
 
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Removes secrets from responses, because servers may echo the URL or key of a request.
 public record Redaction(List<Secret> secrets) {
@@ -62,8 +66,29 @@ public record Redaction(List<Secret> secrets) {
                 // A secret that cannot be read was not sent.
             }
         }
-        words.sort(Comparator.comparingInt(String::length).reversed());
-        return words;
+        return words.stream()
+                .flatMap(Redaction::spellings)
+                .filter(word -> word.length() >= MIN_LENGTH)
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+    }
+
+    /// A server may quote a secret as it was sent, percent-decoded or percent-encoded, and may
+    /// escape any of these for JSON or HTML.
+    private static Stream<String> spellings(String word) {
+        return Stream.of(word, decoded(word), decoded(word.replace("+", "%2B")))
+                .flatMap(each -> Stream.of(each, URLEncoder.encode(each, StandardCharsets.UTF_8)))
+                .flatMap(each ->
+                        Stream.of(each, each.replace("/", "\\/"), each.replace("&", "&amp;")));
+    }
+
+    private static String decoded(String word) {
+        try {
+            return URLDecoder.decode(word, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            return word;
+        }
     }
 
     private static void add(String secret, List<String> words) {

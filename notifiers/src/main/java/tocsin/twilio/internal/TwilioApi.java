@@ -2,6 +2,7 @@ package tocsin.twilio.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import tocsin.alert.internal.PhoneNumbers;
 import tocsin.http.Answer;
 import tocsin.http.Answers;
 import tocsin.http.HttpSender;
@@ -9,7 +10,6 @@ import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.integration.Json;
 import tocsin.integration.Urls;
-import tocsin.integration.internal.PhoneNumbers;
 import tocsin.notify.Delivery;
 
 import java.io.IOException;
