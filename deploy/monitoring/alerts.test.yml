@@ -81,6 +81,8 @@ tests:
     input_series:
       - {series: 'alertmanager_config_last_reload_successful{job="tocsin", instance="healthy"}', values: 1x60}
       - {series: 'alertmanager_config_last_reload_successful{job="tocsin", instance="failing"}', values: 1x9 0x50}
+      - {series: 'alertmanager_config_last_reload_successful{job="tocsin", namespace="a", instance="reported"}', values: 1x9 0x50}
+      - {series: 'tocsin_problems{job="tocsin", namespace="a", kind="reload_failed", state="pending"}', values: _x10 1x50}
     alert_rule_test:
       - {alertname: TocsinReloadFailed, eval_time: 19m, exp_alerts: []}
       - alertname: TocsinReloadFailed

@@ -57,7 +57,7 @@ groups:
       - alert: TocsinReloadFailed
         expr: |
           (alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0)
-          unless on (job, namespace) tocsin_problems{job="tocsin", kind="config_invalid", state="firing"}
+          unless on (job, namespace) tocsin_problems{job="tocsin", kind=~"config_invalid|reload_failed", state!="quiet"}
         for: 10m
         labels: {severity: warning}
         annotations:

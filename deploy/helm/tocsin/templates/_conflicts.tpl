@@ -72,7 +72,7 @@
 
 {{- define "tocsin.podConflicts" -}}
 {{- /* Both entries stay in the pod, because a patch that removes one of two variables with the same name removes both. */}}
-{{- $setBy := dict "POD_IP" "the chart" }}
+{{- $setBy := dict "POD_IP" "the chart" "TOCSIN_NAMESPACE" "the chart" }}
 {{- if .Values.javaOptions }}{{ $_ := set $setBy "TOCSIN_JAVA_OPTS" "javaOptions" }}{{ end }}
 {{- range $variable := .Values.extraEnv }}
   {{- with get $setBy (toString .name) }}

@@ -80,6 +80,9 @@ spec:
           env:
             - name: POD_IP
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            # The default of problems.labels, so that routes by namespace take Tocsin's alarms.
+            - name: TOCSIN_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             {{- with .Values.javaOptions }}
             - name: TOCSIN_JAVA_OPTS
               value: {{ . | quote }}

@@ -17,6 +17,7 @@ import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
 import tocsin.notify.Outcome;
 import tocsin.notify.Peers;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
@@ -238,7 +239,7 @@ public final class Dispatcher implements AlertStore.Listener {
         boolean homeless = false;
         for (Route route : tree.match(alert.labels())) {
             Labels labels = parts.notifications().groupLabels(route, alert);
-            if (route.separatesTenants()) {
+            if (route.separatesTenants() || AlarmLabels.isAlarm(alert.labels())) {
                 leaveOtherGroup(route, alert, labels);
             }
             GroupKey id = GroupKey.of(route, labels);

@@ -2,7 +2,7 @@ package tocsin.inhibit;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.AlarmMutes;
 
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +41,10 @@ public record InhibitRule(
         return new InhibitRule(name, source, target, equal, Optional.of(teams));
     }
 
-    /// Whether a source may inhibit a target, given their teams. Copies of built-in alerts are
-    /// mostly exempt.
+    /// Whether a source may inhibit a target, given their teams. Tocsin's own alarms are exempt
+    /// from some rules.
     public boolean reaches(Labels from, Labels to) {
-        if (!AlarmLabels.inhibits(from, source, to, target)) {
+        if (!AlarmMutes.inhibits(from, source, to, target)) {
             return false;
         }
         if (ownTeamOnly.isEmpty()) {

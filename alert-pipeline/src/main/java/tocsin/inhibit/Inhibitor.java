@@ -87,7 +87,7 @@ public final class Inhibitor {
                 boolean amongTargets, Labels target, Instant now, Predicate<Alert> exempt) {
             List<String> common = rule.common(target);
             Map<Fingerprint, Tracked> sources = (amongTargets ? bothSided : pure).get(common);
-            if (sources == null || sources.size() < MANY_SOURCES || AlarmLabels.isCopy(target)) {
+            if (sources == null || sources.size() < MANY_SOURCES || AlarmLabels.isAlarm(target)) {
                 return firing(sources, target, now, exempt);
             }
             if (!now.equals(searchedAt)) {

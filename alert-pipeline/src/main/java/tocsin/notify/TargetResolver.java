@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 final class TargetResolver {
 
     private final DeliveryStore store;
-    private final TenantGroups groups;
+    private final GroupChoice groups;
     private final Function<LogKey, Optional<Instant>> pendingSince;
     private Notifications.Rules rules =
             new Notifications.Rules(
@@ -35,11 +35,11 @@ final class TargetResolver {
     /// @param pendingSince since when a notification has been waiting, if one is
     TargetResolver(DeliveryStore store, Function<LogKey, Optional<Instant>> pendingSince) {
         this.store = store;
-        this.groups = new TenantGroups(store, this::all);
+        this.groups = new GroupChoice(store, this::all);
         this.pendingSince = pendingSince;
     }
 
-    TenantGroups groups() {
+    GroupChoice groups() {
         return groups;
     }
 

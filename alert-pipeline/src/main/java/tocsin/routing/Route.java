@@ -6,6 +6,7 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
 import tocsin.labels.internal.MatcherIndex;
+import tocsin.problem.internal.AlarmLabels;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -200,15 +201,26 @@ public final class Route {
         return tenantLabel.isPresent();
     }
 
-    /// The labels of the groups that an alert can be in: those of `group_by` and then, if they
-    /// differ, those of its tenant's own group.
+    /// The labels of the groups that an alert can be in, as far as they differ: those of
+    /// `group_by`, those of its tenant's own group, and for one of Tocsin's alarms, those of a
+    /// group that no alert of the user shares.
     public List<Labels> possibleGroups(Labels alert) {
         Labels shared = groupBy.of(alert);
-        return tenantLabel.isPresent()
-                        && alert.has(tenantLabel.get())
-                        && !shared.has(tenantLabel.get())
-                ? List.of(shared, shared.with(tenantLabel.get(), alert.get(tenantLabel.get())))
-                : List.of(shared);
+        List<Labels> groups = List.of(shared);
+        if (tenantLabel.isPresent()) {
+            groups = plusOwnGroup(groups, alert, tenantLabel.get());
+        }
+        return AlarmLabels.isAlarm(alert) ? plusOwnGroup(groups, alert, Labels.ALERT_NAME) : groups;
+    }
+
+    private static List<Labels> plusOwnGroup(List<Labels> groups, Labels alert, String label) {
+        Labels last = groups.getLast();
+        if (!alert.has(label) || last.has(label)) {
+            return groups;
+        }
+        var more = new ArrayList<>(groups);
+        more.add(last.with(label, alert.get(label)));
+        return List.copyOf(more);
     }
 
     /// The keys of the [#possibleGroups].

@@ -7,7 +7,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.internal.MatcherIndex;
 import tocsin.loop.EventLoop;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.AlarmMutes;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.replica.ReplicatedMap;
@@ -228,7 +228,7 @@ public final class Silences {
         var ids = new ArrayList<String>(found.size());
         for (Version each : found) {
             if (each.silence.state(now) == Silence.State.ACTIVE
-                    && !AlarmLabels.bypasses(alert, each.silence.matchers())) {
+                    && !AlarmMutes.bypassesSilence(alert, each.silence.matchers())) {
                 ids.add(each.silence.id());
             }
         }

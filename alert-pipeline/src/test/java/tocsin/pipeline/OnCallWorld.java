@@ -18,6 +18,7 @@ import tocsin.oncall.internal.Step;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
+import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
 import tocsin.problem.internal.ProblemSettings;
 import tocsin.routing.Route;
@@ -152,14 +153,16 @@ final class OnCallWorld {
             failures.put(
                     member,
                     new ProblemMonitor(
-                            new ProblemMonitor.Parts(
-                                    member.own,
-                                    member.pipeline,
-                                    host,
-                                    Peers.alone("m" + i),
-                                    _ -> {},
-                                    ""),
-                            () -> ProblemMonitor.Config.of(ProblemSettings.DEFAULT.releasedOnly()),
+                            new AlarmOutlet(
+                                    new ProblemMonitor.Parts(
+                                            member.own,
+                                            member.pipeline,
+                                            host,
+                                            Peers.alone("m" + i),
+                                            ""),
+                                    () ->
+                                            ProblemMonitor.Config.of(
+                                                    ProblemSettings.DEFAULT.releasedOnly())),
                             member.metrics));
             members.add(member);
         }

@@ -217,7 +217,7 @@ public final class TocsinFile {
         Duration selfScrape =
                 top.fields("self_scrape").map(TocsinFile::selfScrape).orElse(DEFAULT_SELF_SCRAPE);
         OnCallReader onCall = OnCallReader.ofServer(top, folder);
-        ProblemsSection problems = ProblemsSection.read(top);
+        ProblemsSection problems = ProblemsSection.read(top, System.getenv());
         Outgoing outgoing = outgoing(top, onCall, problems, new AlertingReader(folder).read(top));
         Storages storages = new StoragesReader(folder).read(top);
         Otlp otlp = OtlpReader.read(top);

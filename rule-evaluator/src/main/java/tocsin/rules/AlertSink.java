@@ -12,6 +12,12 @@ public interface AlertSink {
     /// Accepts firing and newly resolved alerts. Does not block.
     void accept(List<Alert> alerts);
 
+    /// Accepts an alert that Tocsin raises about itself, and not from a rule. By default, it is
+    /// passed to [#accept]. Does not block.
+    default void acceptAlarm(Alert alarm) {
+        accept(List.of(alarm));
+    }
+
     /// Accepts incidents that were found in a backlog or in missed evaluations, and that ended
     /// before they were sent as firing. Each is a resolved alert with its original start and end.
     /// For one label set, the calls of both methods come in the order of the incidents. Does not

@@ -22,7 +22,7 @@ import java.util.function.Function;
 public final class Notices {
     private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
 
-    /// A notice is renewed after half of this, so it outlasts a restart.
+    /// A notice is renewed after a quarter of this, so it outlasts a restart.
     private static final Duration LIFETIME = Duration.ofMinutes(30);
 
     /// How long an announcement outlasts its first flush, which covers a failover.
@@ -69,7 +69,11 @@ public final class Notices {
         if (firing.filter(
                         alert ->
                                 alert.annotations().equals(annotations)
-                                        && alert.endsAt().isAfter(now.plus(lifetime.dividedBy(2))))
+                                        && alert.endsAt()
+                                                .isAfter(
+                                                        now.plus(
+                                                                lifetime.multipliedBy(3)
+                                                                        .dividedBy(4))))
                 .isEmpty()) {
             store(labels, annotations, firing.map(Alert::startsAt).orElse(now), now.plus(lifetime));
         }

@@ -1,35 +1,35 @@
 package tocsin.problem.internal;
 
+import tocsin.alert.internal.Severity;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/// The labels of the alerts about problems, and of the copies that are raised when those reach
-/// nobody.
+/// The labels of alarms, which are the built-in alerts about problems.
 public final class AlarmLabels {
-    public static final Matcher CRITICAL = Matcher.equal("severity", "critical");
+    public static final String SEVERITY = "severity";
+
+    /// Marks an alarm whose severity is not the usual one, or which is for the last resort.
+    public static final String COPY = "tocsin_copy";
+
     public static final Matcher WATCHDOG = Matcher.equal(Labels.ALERT_NAME, "Watchdog");
-    public static final Matcher LAST_RESORT = Matcher.equal("tocsin_copy", "last_resort");
+    public static final Matcher LAST_RESORT = Matcher.equal(COPY, "last_resort");
 
-    /// Replaces a team's label in the copy for the last resort, which belongs to the server.
+    /// Replaces a team's label in the alarm for the last resort, which belongs to the server.
     public static final String TEAM = "tocsin_team";
-
-    private static final String SEVERITY = CRITICAL.name();
-    private static final String COPY = LAST_RESORT.name();
-    private static final Map<String, ProblemKind.Alarm> BY_NAME =
-            ProblemKind.alarms().collect(Collectors.toMap(ProblemKind.Alarm::name, alarm -> alarm));
 
     private AlarmLabels() {}
 
-    /// Those of the alert of a kind that has one.
+    /// The usual labels of the alarm of a kind that has one.
     public static Labels of(ProblemKind kind, Labels subject) {
-        ProblemKind.Alarm alarm = kind.alarm().orElseThrow();
-        return subject.with(Labels.ALERT_NAME, alarm.name())
-                .with(SEVERITY, alarm.isReleased() ? kind.level() : "warning");
+        return subject.with(Labels.ALERT_NAME, kind.alarmName())
+                .with(SEVERITY, usualSeverity(kind));
+    }
+
+    private static String usualSeverity(ProblemKind kind) {
+        return kind.alarm().orElseThrow().isReleased() ? kind.level() : "warning";
     }
 
     public static Labels subject(Labels alert) {
@@ -41,49 +41,43 @@ public final class AlarmLabels {
         return labels.filter(name -> !name.endsWith("replica") && !name.equals("__replica__"));
     }
 
-    public static Labels otherSeverity(Labels alert) {
-        return alert.with(SEVERITY, CRITICAL.matches(alert) ? "warning" : "critical")
-                .with(COPY, SEVERITY);
+    /// An alarm with a severity. The usual one keeps the value that relabeling has given it.
+    public static Labels withSeverity(ProblemKind kind, Labels alarm, String severity) {
+        return severity.equals(usualSeverity(kind))
+                ? alarm
+                : alarm.with(SEVERITY, severity).with(COPY, SEVERITY);
     }
 
-    public static Labels lastResort(Labels alert, Optional<String> teamLabel) {
+    public static Labels lastResort(Labels alarm, Optional<String> teamLabel) {
         return teamLabel
-                .filter(alert::has)
-                .map(label -> alert.without(List.of(label)).with(TEAM, alert.get(label)))
-                .orElse(alert)
+                .filter(alarm::has)
+                .map(label -> alarm.without(List.of(label)).with(TEAM, alarm.get(label)))
+                .orElse(alarm)
                 .with(COPY, LAST_RESORT.value());
     }
 
-    /// Empty unless the alert is about a problem.
-    public static Optional<ProblemKind.Alarm> alarm(Labels alert) {
-        return Optional.ofNullable(BY_NAME.get(alert.get(Labels.ALERT_NAME)));
+    public static boolean isAlarm(Labels alert) {
+        return ProblemKind.ofAlarm(alert.get(Labels.ALERT_NAME)).isPresent();
     }
 
-    public static boolean isCopy(Labels alert) {
-        return alert.has(COPY) && alarm(alert).isPresent();
+    public static boolean isLastResort(Labels alert) {
+        return LAST_RESORT.matches(alert) && isAlarm(alert);
     }
 
-    /// Whether matchers select by a label. `alertname=~"Tocsin.*"` does, unlike `alertname=~".+"`
-    /// and `alertname!="Watchdog"`.
+    /// Whether the loss of an alert is urgent. A dead man's switch reports a lost `Watchdog`
+    /// itself.
+    public static boolean isUrgent(Labels alert) {
+        return Severity.of(alert).isUrgent() && !WATCHDOG.matches(alert);
+    }
+
+    /// Whether one of the matchers [#selects] by a label.
     public static boolean names(List<Matcher> matchers, String label) {
-        return matchers.stream()
-                .anyMatch(each -> each.name().equals(label) && !each.matches("AnyOtherValue"));
+        return matchers.stream().anyMatch(each -> each.name().equals(label) && selects(each));
     }
 
-    /// Whether an alert is exempt from a silence or inhibition whose matchers match it.
-    public static boolean bypasses(Labels alert, List<Matcher> matchers) {
-        return isCopy(alert) && LAST_RESORT.matches(alert) && !names(matchers, Labels.ALERT_NAME);
-    }
-
-    /// Whether a rule that matches two alerts applies to them. The usual rule "critical inhibits
-    /// warning" must neither mute a copy by its original, nor mute real alerts by a copy.
-    public static boolean inhibits(
-            Labels from, List<Matcher> source, Labels to, List<Matcher> target) {
-        if (isCopy(from) && !names(source, COPY)) {
-            return false;
-        }
-        return !isCopy(to)
-                || !(bypasses(to, target)
-                        || from.get(Labels.ALERT_NAME).equals(to.get(Labels.ALERT_NAME)));
+    /// Whether a matcher names the values that it wants. `alertname=~"Tocsin.*"` does, unlike
+    /// `alertname=~".+"` and `alertname!="Watchdog"`.
+    public static boolean selects(Matcher matcher) {
+        return !matcher.matches("AnyOtherValue");
     }
 }

@@ -2,11 +2,14 @@ package tocsin.problem.internal;
 
 import tocsin.alert.Alert;
 import tocsin.alert.internal.PhoneNumbers;
+import tocsin.alert.internal.Severity;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,14 +19,24 @@ import java.util.stream.Stream;
 ///
 /// @param subject the labels of its alert, without name and severity. A team's problem has the
 ///   team's label
-/// @param summary what is wrong
+/// @param cause what is wrong
 /// @param advice what to do
+/// @param lost the labels of the alerts that wait or were lost because of it, most urgent first
 public record Problem(
-        ProblemKind kind, Labels subject, State state, String summary, String advice) {
+        ProblemKind kind,
+        Labels subject,
+        State state,
+        String cause,
+        String advice,
+        List<Labels> lost) {
     /// For how long something is reported that may be gone on purpose. Its resolution then arrives
     /// within an hour.
     public static final Duration MAYBE_INTENDED = Duration.ofMinutes(45);
 
+    /// Longer than the time between two searches, so that the last version of an alarm is in it.
+    private static final Duration LAST_MINUTES = Duration.ofMinutes(3);
+
+    private static final int MAX_LOST = 100;
     private static final int MAX_NAMES = 5;
     private static final int MAX_ERROR = 300;
 
@@ -39,6 +52,11 @@ public record Problem(
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /// A problem that has lost no known alert.
+    public Problem(ProblemKind kind, Labels subject, State state, String cause, String advice) {
+        this(kind, subject, state, cause, advice, List.of());
     }
 
     /// A problem of the whole server that raises no alert.
@@ -57,24 +75,55 @@ public record Problem(
     }
 
     public Problem with(State other) {
-        return new Problem(kind, subject, other, summary, advice);
+        return new Problem(kind, subject, other, cause, advice, lost);
     }
 
     /// The same as a team's, if there is one.
     public Problem ownedBy(Optional<Scope> owner) {
-        return owner.map(team ->
-                        new Problem(
-                                kind,
-                                subject.with(team.label(), team.values().getFirst()),
-                                state,
-                                summary,
-                                advice))
-                .orElse(this);
+        Labels owned =
+                owner.map(team -> subject.with(team.label(), team.values().getFirst()))
+                        .orElse(subject);
+        return new Problem(kind, owned, state, cause, advice, lost);
+    }
+
+    /// The same with lost alerts. Their order is the same on all members.
+    public Problem losing(Stream<Labels> alerts) {
+        Comparator<Labels> urgentFirst =
+                Comparator.comparing((Labels alert) -> !AlarmLabels.isUrgent(alert))
+                        .thenComparing(Severity::of)
+                        .thenComparing(Comparator.naturalOrder());
+        List<Labels> first = alerts.distinct().sorted(urgentFirst).limit(MAX_LOST).toList();
+        return new Problem(kind, subject, state, cause, advice, first);
+    }
+
+    /// The same for a sender that is reported only until a time. A resolution repeats the last
+    /// summary, which must not suggest that the sender is back.
+    public Problem reportedUntil(Instant end, Instant now) {
+        return now.plus(LAST_MINUTES).isBefore(end)
+                ? this
+                : new Problem(kind, subject, state, stoppedWaiting(cause), advice, lost);
+    }
+
+    /// The summary for the resolution of an alarm whose sender has not returned.
+    public static String stoppedWaiting(String summary) {
+        return "Not back, but Tocsin has stopped waiting. " + summary;
+    }
+
+    /// The cause, and the names of the first lost alerts.
+    public String summary() {
+        if (lost.isEmpty()) {
+            return cause;
+        }
+        return cause + ". Undelivered: " + firstFew(lost.stream().map(Problem::nameOf));
     }
 
     /// Lists the first few in order, as in `a, b and others`.
     public static String names(Stream<String> all) {
-        List<String> names = all.distinct().sorted().toList();
+        return firstFew(all.sorted());
+    }
+
+    private static String firstFew(Stream<String> all) {
+        List<String> names = all.distinct().toList();
         return names.size() > MAX_NAMES
                 ? String.join(", ", names.subList(0, MAX_NAMES)) + " and others"
                 : String.join(", ", names);
@@ -82,10 +131,11 @@ public record Problem(
 
     /// Like [#names], for alerts.
     public static String namesOf(Collection<Alert> alerts) {
-        return names(
-                alerts.stream()
-                        .map(alert ->
-                                alert.labels().find(Labels.ALERT_NAME).orElse("an unnamed alert")));
+        return names(alerts.stream().map(alert -> nameOf(alert.labels())));
+    }
+
+    private static String nameOf(Labels alert) {
+        return alert.find(Labels.ALERT_NAME).orElse("an unnamed alert");
     }
 
     /// Shortens an error that is already without secrets. A gateway may have quoted a phone number

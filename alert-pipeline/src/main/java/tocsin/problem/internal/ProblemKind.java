@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The kinds of problem, in the order of the banner. `docs/reference/problems.md` has a row for
@@ -12,43 +14,44 @@ import java.util.stream.Stream;
 public enum ProblemKind {
     SHADOW_FAILING(Level.CRITICAL, "shadow"),
     PAGING_FAILED(
-            Level.CRITICAL, "receivers", Alarm.released("TocsinPagingFailed", Outlet.PIPELINE)),
+            Level.CRITICAL, "receivers", Alarm.released("TocsinPagingFailed", Origin.PIPELINE)),
     RECEIVER_FAILING(
-            Level.CRITICAL, "receivers", Alarm.after(1, "TocsinReceiverFailing", Outlet.PIPELINE)),
+            Level.CRITICAL, "receivers", Alarm.after(1, "TocsinReceiverFailing", Origin.PIPELINE)),
     ALERTS_UNROUTED(
-            Level.CRITICAL, "routes", Alarm.after(1, "TocsinAlertsUnrouted", Outlet.PIPELINE)),
+            Level.CRITICAL, "routes", Alarm.after(1, "TocsinAlertsUnrouted", Origin.PIPELINE)),
+    ALERTS_REFUSED(
+            Level.CRITICAL, "history", Alarm.after(1, "TocsinAlertsRefused", Origin.PIPELINE)),
     RULE_FAILING(
             Level.CRITICAL,
             "rules?state=unhealthy",
-            Alarm.after(10, "TocsinRuleFailing", Outlet.RULES)),
-    RULES_REMOVED(Level.CRITICAL, "rules", Alarm.after(1, "TocsinRulesRemoved", Outlet.RULES)),
-    SOURCE_SILENT(Level.CRITICAL, "sources", Alarm.released("TocsinSourceSilent", Outlet.DETECTOR)),
+            Alarm.after(10, "TocsinRuleFailing", Origin.MEMBER)),
+    RULES_REMOVED(Level.CRITICAL, "rules", Alarm.after(1, "TocsinRulesRemoved", Origin.MEMBER)),
+    SOURCE_SILENT(Level.CRITICAL, "sources", Alarm.released("TocsinSourceSilent", Origin.DETECTOR)),
     SAMPLES_STOPPED(
-            Level.CRITICAL, "sources", Alarm.after(1, "TocsinSamplesStopped", Outlet.RULES)),
+            Level.CRITICAL, "sources", Alarm.after(1, "TocsinSamplesStopped", Origin.MEMBER)),
     WATCHDOG_EXPIRED(
-            Level.CRITICAL, "history", Alarm.after(5, "TocsinWatchdogExpired", Outlet.PIPELINE)),
-    RELOAD_FAILED(Level.CRITICAL, "status"),
-    CONFIG_INVALID(Level.CRITICAL, "status", Alarm.released("TocsinConfigInvalid", Outlet.RULES)),
+            Level.CRITICAL, "history", Alarm.after(5, "TocsinWatchdogExpired", Origin.PIPELINE)),
+    RELOAD_FAILED(Level.CRITICAL, "status", Alarm.after(10, "TocsinReloadRefused", Origin.MEMBER)),
+    CONFIG_INVALID(Level.CRITICAL, "status", Alarm.released("TocsinConfigInvalid", Origin.MEMBER)),
     RULE_FILE_INVALID(Level.CRITICAL, "rules"),
     TOO_MANY_SOURCES(Level.CRITICAL, "rules"),
-    DISK_FAILING(Level.CRITICAL, "cluster", Alarm.after(1, "TocsinDiskFailing", Outlet.RULES)),
+    DISK_FAILING(Level.CRITICAL, "cluster", Alarm.after(1, "TocsinDiskFailing", Origin.MEMBER)),
     MEMBER_CUT_OFF(
-            Level.CRITICAL, "cluster", Alarm.released("TocsinMemberCutOff", Outlet.DETECTOR)),
+            Level.CRITICAL, "cluster", Alarm.released("TocsinMemberCutOff", Origin.DETECTOR)),
     SHADOW_MODE(Level.WARNING, "shadow"),
     DEAD_END(Level.WARNING, "receivers"),
-    LONG_SILENCE(
-            Level.WARNING, "silences", Alarm.after(1, "TocsinLongSilence", Outlet.LAST_RESORT)),
+    LONG_SILENCE(Level.WARNING, "silences", Alarm.after(1, "TocsinLongSilence", Origin.PIPELINE)),
     HEARTBEAT_MISSING(Level.WARNING, "on-call"),
     SCHEDULE_PROBLEM(Level.WARNING, "on-call"),
     JOINING(Level.WARNING, "cluster"),
     CONFIG_MISMATCH(Level.WARNING, "cluster"),
     NO_MAJORITY(Level.WARNING, "cluster"),
     STEPPED_ASIDE(Level.WARNING, "cluster"),
-    PEER_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinPeerLost", Outlet.RULES)),
-    CLOCK_SKEWED(Level.WARNING, "cluster", Alarm.after(10, "TocsinClockSkewed", Outlet.RULES)),
+    PEER_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinPeerLost", Origin.MEMBER)),
+    CLOCK_SKEWED(Level.WARNING, "cluster", Alarm.after(10, "TocsinClockSkewed", Origin.MEMBER)),
 
-    STATE_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinStateLost", Outlet.RULES)),
-    OVERLOADED(Level.WARNING, "status", Alarm.released("TocsinOverloaded", Outlet.DETECTOR)),
+    STATE_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinStateLost", Origin.MEMBER)),
+    OVERLOADED(Level.WARNING, "status", Alarm.released("TocsinOverloaded", Origin.DETECTOR)),
     EVALUATIONS_SKIPPED(Level.WARNING, "rules"),
     CPU_SHORTAGE(Level.WARNING, "status"),
     LOOP_STALLED(Level.WARNING, "status"),
@@ -61,6 +64,11 @@ public enum ProblemKind {
     CONFIG_WARNING(Level.WARNING, "banner"),
     CHECK_FAILED(Level.WARNING, "status");
 
+    private static final Map<String, ProblemKind> BY_ALARM =
+            Stream.of(values())
+                    .filter(kind -> kind.alarm.isPresent())
+                    .collect(Collectors.toUnmodifiableMap(ProblemKind::alarmName, kind -> kind));
+
     private final Level level;
     private final String page;
 
@@ -72,18 +80,17 @@ public enum ProblemKind {
         WARNING
     }
 
-    /// How an alert is sent.
-    public enum Outlet {
-        /// To the member's own pipeline. All members see the cause, so the first that sees it end
-        /// resolves the alert.
+    /// Where the cause of an alarm is seen. That decides how the alarm ends, and whether it is
+    /// treated like the alert of a rule: with external labels, and sent to external Alertmanagers.
+    public enum Origin {
+        /// In replicated state. The first member that sees the cause end resolves the alarm, which
+        /// stays in Tocsin's own pipeline.
         PIPELINE,
-        /// Like the alert of a rule: with external labels, and to external Alertmanagers. It ends
-        /// when no member renews it.
-        RULES,
-        /// Like the alert of a rule, but by the detector itself, which needs exact timing.
-        DETECTOR,
-        /// Only to the last resort.
-        LAST_RESORT
+        /// On some members. The alarm is like the alert of a rule, and ends when no member renews
+        /// it.
+        MEMBER,
+        /// The same, but the detector sets the start and end of the alarm itself.
+        DETECTOR
     }
 
     /// The built-in alert of a kind.
@@ -92,13 +99,13 @@ public enum ProblemKind {
     ///   or a pause
     /// @param isReleased whether it is older than this list. It then has its kind's level as its
     ///   severity, and `alerts: false` leaves it on
-    public record Alarm(String name, Outlet outlet, Duration delay, boolean isReleased) {
-        private static Alarm released(String name, Outlet outlet) {
-            return new Alarm(name, outlet, Duration.ZERO, true);
+    public record Alarm(String name, Origin origin, Duration delay, boolean isReleased) {
+        private static Alarm released(String name, Origin origin) {
+            return new Alarm(name, origin, Duration.ZERO, true);
         }
 
-        private static Alarm after(int minutes, String name, Outlet outlet) {
-            return new Alarm(name, outlet, Duration.ofMinutes(minutes), false);
+        private static Alarm after(int minutes, String name, Origin origin) {
+            return new Alarm(name, origin, Duration.ofMinutes(minutes), false);
         }
     }
 
@@ -115,6 +122,16 @@ public enum ProblemKind {
     /// The alerts of all kinds.
     public static Stream<Alarm> alarms() {
         return Stream.of(values()).flatMap(kind -> kind.alarm.stream());
+    }
+
+    /// The kind whose alarm has a name.
+    public static Optional<ProblemKind> ofAlarm(String name) {
+        return Optional.ofNullable(BY_ALARM.get(name));
+    }
+
+    /// The name of the alarm of a kind that has one.
+    public String alarmName() {
+        return alarm.orElseThrow().name();
     }
 
     /// The name in the API and the metric.

@@ -1,5 +1,7 @@
 package tocsin.problem.internal;
 
+import tocsin.labels.Labels;
+
 import java.util.Optional;
 import java.util.Set;
 
@@ -7,21 +9,27 @@ import java.util.Set;
 ///
 /// @param alerts false leaves only the released alerts, and no copies of them
 /// @param disabled alert names
+/// @param labels for the routes, when the labels of lost alerts lead to nobody
 /// @param lastResort a receiver
 /// @param stopWatchdog whether an alert that needs the last resort inhibits `Watchdog`
 public record ProblemSettings(
-        boolean alerts, Set<String> disabled, Optional<String> lastResort, boolean stopWatchdog) {
+        boolean alerts,
+        Set<String> disabled,
+        Labels labels,
+        Optional<String> lastResort,
+        boolean stopWatchdog) {
     public static final ProblemSettings DEFAULT =
-            new ProblemSettings(true, Set.of(), Optional.empty(), false);
+            new ProblemSettings(true, Set.of(), Labels.EMPTY, Optional.empty(), false);
 
     /// The same with `alerts: false`.
     public ProblemSettings releasedOnly() {
-        return new ProblemSettings(false, disabled, Optional.empty(), false);
+        return new ProblemSettings(false, disabled, Labels.EMPTY, Optional.empty(), false);
     }
 
     public boolean allows(ProblemKind.Alarm alarm) {
         return (alerts || alarm.isReleased())
                 && !disabled.contains(alarm.name())
-                && (alarm.outlet() != ProblemKind.Outlet.LAST_RESORT || lastResort.isPresent());
+                && (lastResort.isPresent()
+                        || !alarm.name().equals(ProblemKind.LONG_SILENCE.alarmName()));
     }
 }

@@ -1,11 +1,16 @@
 package tocsin.config.internal;
 
+import tocsin.labels.LabelNames;
+import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.problem.internal.ProblemSettings;
 import tocsin.yaml.Fields;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -13,17 +18,39 @@ import java.util.function.Consumer;
 ///
 /// @param names reports a last resort that is not among the defined receivers
 public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> names) {
-    public static ProblemsSection read(Fields top) {
+    /// The chart sets this variable. A key in the file would be refused by the members that a
+    /// rolling upgrade has not replaced yet.
+    private static final String NAMESPACE = "TOCSIN_NAMESPACE";
+
+    private static final List<String> RESERVED =
+            List.of(Labels.METRIC_NAME, Labels.ALERT_NAME, AlarmLabels.SEVERITY, AlarmLabels.COPY);
+
+    public static ProblemsSection read(Fields top, Map<String, String> environment) {
+        Labels labels = Labels.of("namespace", environment.getOrDefault(NAMESPACE, ""));
+        var defaults = new ProblemSettings(true, Set.of(), labels, Optional.empty(), false);
         return top.fields("problems")
-                .map(ProblemsSection::section)
-                .orElse(new ProblemsSection(ProblemSettings.DEFAULT, _ -> {}));
+                .map(fields -> section(fields, labels))
+                .orElse(new ProblemsSection(defaults, _ -> {}));
     }
 
-    private static ProblemsSection section(Fields fields) {
+    private static Labels labels(Fields fields) {
+        Map<String, String> labels = fields.textMap("labels");
+        for (String name : labels.keySet()) {
+            if (RESERVED.contains(name)) {
+                fields.problem("labels", "Tocsin sets the label " + name + " itself; remove it");
+            } else if (!LabelNames.isUtf8(name)) {
+                fields.problem("labels", Quoting.quote(name) + " is not a valid label name");
+            }
+        }
+        return Labels.of(labels);
+    }
+
+    private static ProblemsSection section(Fields fields, Labels defaultLabels) {
         var settings =
                 new ProblemSettings(
                         fields.bool("alerts").orElse(true),
                         Set.copyOf(fields.texts("disable")),
+                        fields.has("labels") ? labels(fields) : defaultLabels,
                         fields.text("last_resort"),
                         fields.bool("stop_watchdog").orElse(false));
         List<String> known = ProblemKind.alarms().map(ProblemKind.Alarm::name).sorted().toList();
@@ -39,6 +66,9 @@ public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> na
                                         + Quoting.quote(name)));
         if (settings.lastResort().isPresent() && !settings.alerts()) {
             fields.problem("last_resort", "gets nothing with alerts: false; remove one of them");
+        }
+        if (fields.has("labels") && !settings.alerts()) {
+            fields.problem("labels", "have no effect with alerts: false; remove one of them");
         }
         if (settings.stopWatchdog() && settings.lastResort().isEmpty()) {
             fields.problem(

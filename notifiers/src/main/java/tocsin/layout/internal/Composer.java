@@ -1,6 +1,7 @@
 package tocsin.layout.internal;
 
 import tocsin.alert.Alert;
+import tocsin.alert.internal.Severity;
 import tocsin.duration.DurationText;
 import tocsin.integration.AlertReference;
 import tocsin.integration.CommonLabels;

@@ -1,4 +1,4 @@
-# For LayoutScenario and ProblemScenario. Alerts about problems reach nobody, and so get copies.
+# For LayoutScenario and ProblemScenario. The alert about a failing receiver is refused with both severities.
 global: {layout: tocsin}
 route:
   receiver: nobody
@@ -9,13 +9,15 @@ route:
     - {matchers: [alertname=DiskFull], receiver: layout, group_interval: 1s, continue: true}
     - {matchers: [alertname=DiskFull], receiver: reverted, group_interval: 1s}
     - {matchers: [alertname=Rejected], receiver: rejecting}
-    # A copy with the other severity is raised only if it takes another route.
-    - {matchers: [alertname=TocsinReceiverFailing, severity=critical]}
+    - {matchers: [alertname=TocsinReceiverFailing, severity=warning], receiver: rejecting-warnings}
+    - {matchers: [alertname=TocsinReceiverFailing, severity=critical], receiver: rejecting-pages}
     - include: integrations.yml
 receivers:
   - name: nobody
   # Its last setting has no effect, which gives a warning.
   - {name: rejecting, webhook_configs: [{url: "http://RECEIVER/400", send_resolved: false, send_resolved_when_muted: true}]}
+  - {name: rejecting-warnings, webhook_configs: [{url: "http://RECEIVER/400"}]}
+  - {name: rejecting-pages, webhook_configs: [{url: "http://RECEIVER/400"}]}
   - {name: last-resort, webhook_configs: [{url: "http://RECEIVER/last-resort"}]}
   - name: layout
     slack_configs:

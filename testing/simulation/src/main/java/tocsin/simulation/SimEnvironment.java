@@ -163,7 +163,7 @@ final class SimEnvironment implements Environment, Outputs {
 
     @Override
     public RandomGenerator random() {
-        return random;
+        return cluster.setup.hasJitter ? random : () -> Long.MIN_VALUE;
     }
 
     @Override

@@ -92,6 +92,9 @@ final class SimSetup {
     /// after fixed times, which is cheaper.
     boolean detectsFailures;
 
+    /// Whether members randomize their waits. Without that, two runs can be compared step by step.
+    boolean hasJitter = true;
+
     /// The time that each task takes, on the members that are short of CPU.
     Map<String, Duration> taskTimes = Map.of();
 

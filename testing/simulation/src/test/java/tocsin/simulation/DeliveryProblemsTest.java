@@ -53,10 +53,10 @@ final class DeliveryProblemsTest {
 
     @Test
     void aBrokenPagerIsReportedOnceToTheChatAcrossRestartsUntilItWorks() {
-        start(3, ROUTES, LAST_RESORT, CRITICAL, "pager");
+        start(3, ROUTES, "{}", CRITICAL, "pager");
         assertThat(site.pass(3)).containsExactly("chat +" + FAILING);
         assertThat(site.delivered.get(FAILING).annotations().toString())
-                .contains("pager/webhook[0]", "401")
+                .contains("pager/webhook[0]", "401", "Down")
                 .doesNotContain("555");
         site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
         assertThat(site.pass(15)).isEmpty();
@@ -65,19 +65,81 @@ final class DeliveryProblemsTest {
     }
 
     @Test
-    void aBrokenChatIsReportedToThePager() {
+    void aLostWarningWakesNobodyAndIsListed() {
         start(3, ROUTES, LAST_RESORT, WARNING, "chat");
-        assertThat(site.pass(20)).containsExactly("pager +" + FAILING);
-        site.broken.clear();
-        assertThat(site.pass(11))
-                .contains("pager -" + FAILING)
-                .noneMatch(each -> each.startsWith("boss"));
-        assertThat(site.problems()).isEmpty();
+        assertThat(site.pass(20)).isEmpty();
+        assertThat(site.problems()).containsExactly("receiver_failing firing");
+    }
+
+    @Test
+    void theLastResortHearsOfALostPageEvenIfAWebhookTookTheAlarm() {
+        start(3, ROUTES, LAST_RESORT, CRITICAL, "pager");
+        assertThat(site.pass(20)).containsExactlyInAnyOrder("chat +" + FAILING, "boss +" + FAILING);
+    }
+
+    @Test
+    void aBrokenChatThatLosesAnUrgentAlertIsReportedToThePager() {
+        start(1, ROUTES, "{}", CRITICAL.with("team", "shop"), "shop", "chat");
+        assertThat(site.pass(10)).containsExactly("pager +" + FAILING);
+        assertThat(site.delivered.get(FAILING).labels().toMap())
+                .containsEntry("severity", "critical")
+                .containsEntry("tocsin_copy", "severity");
+    }
+
+    @Test
+    void theConfiguredLabelsLeadAnAlarmPastAnEmptyRoot() {
+        String routes =
+                ROUTES.replace(
+                        "[severity=warning], receiver: chat",
+                        "[namespace=monitoring], receiver: chat");
+        start(1, routes, "problems: {labels: {namespace: monitoring}}", CRITICAL, "pager");
+        assertThat(site.pass(5)).containsExactly("chat +" + FAILING);
+    }
+
+    @Test
+    void aTeamsAlarmNamesOnlyItsOwnAlerts() {
+        String routes = ROUTES.replace("[team=shop]", "[team=shop, severity=warning]");
+        start(1, routes, "scopes: {label: team}", CRITICAL.with("team", "shop"), "pager");
+        site.posted.add(Labels.of("alertname", "Fraud", "severity", "critical", "team", "trust"));
+        assertThat(site.pass(5)).containsExactly("shop +" + FAILING);
+        assertThat(site.delivered.get(FAILING).annotations().get("summary"))
+                .contains("Down")
+                .doesNotContain("Fraud");
+    }
+
+    @Test
+    void aRouteThatNamesTheAlarmComesFirst() {
+        String routes =
+                ROUTES.replace(
+                        "routes:",
+                        "routes:\n    - {matchers: ['alertname=~Tocsin.*'], receiver: pager}");
+        start(1, routes, "{}", WARNING, "chat");
+        assertThat(site.pass(5)).containsExactly("pager +" + FAILING);
+    }
+
+    @Test
+    void aRouteThatDropsTheAlarmByNameEndsTheMatter() {
+        String routes =
+                ROUTES.replace(
+                        "routes:",
+                        "routes:\n    - {matchers: [alertname=" + FAILING + "], receiver: nobody}");
+        start(1, routes, LAST_RESORT, CRITICAL, "pager");
+        assertThat(site.pass(15)).isEmpty();
+    }
+
+    @Test
+    void aPagerThatLeavesOutTheLostAlertIsNotWoken() {
+        String routes =
+                ROUTES.replace(
+                        "[severity=critical], receiver: pager",
+                        "[severity=critical, team!=shop], receiver: pager");
+        start(1, routes, "{}", CRITICAL.with("team", "shop"), "shop", "chat");
+        assertThat(site.pass(15)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anOutageCountsAfterTenMinutesAndReachesTheLastResortWithinTwenty(boolean hangs) {
+    void anOutageCountsAfterTenMinutes(boolean hangs) {
         start(1, ROUTES, LAST_RESORT, CRITICAL);
         Stream.of("pager", "chat")
                 .forEach(name ->
@@ -87,7 +149,7 @@ final class DeliveryProblemsTest {
                                         Duration.ZERO, Delivery.Reason.OTHER, "timeout", hangs)));
         assertThat(site.pass(10)).isEmpty();
         assertThat(site.problems()).containsExactly("receiver_failing pending");
-        assertThat(site.pass(10)).containsExactly("boss +" + FAILING);
+        assertThat(site.pass(3)).containsExactly("boss +" + FAILING);
     }
 
     @Test
@@ -165,26 +227,34 @@ final class DeliveryProblemsTest {
     }
 
     @Test
-    void aCopyInhibitsNoRealAlert() {
-        start(1, ROUTES.replace("equal: [alertname]", "equal: [cluster]"), "{}", WARNING, "chat");
-        assertThat(site.pass(5)).containsExactly("pager +" + FAILING);
-        site.posted.add(WARNING.with("team", "shop"));
+    void anAlarmInhibitsNoRealAlertAndIsNotInhibitedByTheLostPage() {
+        String routes = ROUTES.replace("equal: [alertname]", "equal: [cluster]");
+        start(1, routes, "{}", CRITICAL.with("cluster", "eu").with("team", "shop"), "shop", "chat");
+        assertThat(site.pass(10)).containsExactly("pager +" + FAILING);
+        site.broken.remove("chat");
+        site.posted.add(WARNING);
         site.pass(2);
         assertThat(site.delivered).containsKey("Slow");
+
+        site.close();
+        start(1, routes, "{}", CRITICAL, "pager");
+        assertThat(site.pass(5)).containsExactly("chat +" + FAILING);
     }
 
     @Test
-    void theLastResortBypassesWhatDoesNotNameTheAlert() {
-        start(
-                1,
-                ROUTES
-                        + "  - {source_matchers: [alertname=Down], target_matchers:"
-                        + " ['alertname!=Down']}",
-                LAST_RESORT,
-                CRITICAL,
-                "pager");
-        silence(Matcher.equal("receiver", "pager"), 1);
+    void theLastResortBypassesMutesThatDoNotSingleItOut() {
+        String inhibition =
+                "  - {source_matchers: [alertname=Down], target_matchers: ['alertname!=Down']}";
+        start(1, ROUTES + inhibition, LAST_RESORT, CRITICAL, "pager");
+        silence(Matcher.equal("severity", "warning"), 1);
         assertThat(site.pass(5)).containsExactly("boss +" + FAILING);
+    }
+
+    @Test
+    void aSilenceOfTheSubjectMutesTheLastResortToo() {
+        start(1, ROUTES, LAST_RESORT, CRITICAL, "pager");
+        silence(Matcher.equal("receiver", "pager"), 1);
+        assertThat(site.pass(15)).isEmpty();
     }
 
     @Test
@@ -192,20 +262,20 @@ final class DeliveryProblemsTest {
         start(1, ROUTES, LAST_RESORT, CRITICAL, "pager");
         silence(Matcher.of(MatchType.MATCHES, "alertname", "Tocsin.*"), 1);
         assertThat(site.pass(15)).isEmpty();
-        assertThat(site.first().pipeline().views().firing()).hasSize(2);
+        assertThat(site.problems()).containsExactly("receiver_failing firing");
     }
 
     @Test
-    void aChatThatIsMutedByTheClockCountsAsNobody() {
+    void aChatThatIsMutedByTheClockSendsNoAlarmToThePager() {
         start(
                 1,
                 ROUTES.replace("receiver: chat}", "receiver: chat, mute_time_intervals: [always]}")
                         + "time_intervals: [{name: always, time_intervals: [{years:"
                         + " ['1970:2999']}]}]",
                 "{}",
-                WARNING.with("team", "shop"),
+                CRITICAL.with("team", "shop"),
                 "shop");
-        assertThat(site.pass(5)).containsExactly("pager +" + FAILING);
+        assertThat(site.pass(15)).isEmpty();
     }
 
     @Test
@@ -293,6 +363,23 @@ final class DeliveryProblemsTest {
         site.reload("{route: {receiver: nobody}, receivers: [{name: nobody}]}", "{}", NO_RULES);
         site.pass(5);
         assertThat(site.problems()).isEmpty();
+    }
+
+    @Test
+    void anAlertThatANegativeMatcherLeavesOutIsNoProblem() {
+        String routes =
+                ROUTES.replace(
+                        "[severity=critical], receiver: pager",
+                        "[severity=critical, env!=dev], receiver: pager");
+        start(1, routes, LAST_RESORT, CRITICAL.with("env", "dev"));
+        assertThat(site.pass(15)).isEmpty();
+        assertThat(site.problems()).isEmpty();
+    }
+
+    @Test
+    void anAlertOfUnknownSeverityWithoutARouteIsOnlyAWarning() {
+        start(1, ROUTES, LAST_RESORT, Labels.of("alertname", "Down"));
+        assertThat(site.pass(15)).containsExactly("chat +TocsinAlertsUnrouted");
     }
 
     @Test

@@ -3,7 +3,6 @@ package tocsin.simulation;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
-import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.notify.internal.SendDetails;
@@ -61,25 +60,38 @@ final class ProblemSite implements AutoCloseable {
     /// The last delivered alert of each name.
     final Map<String, Alert> delivered = new HashMap<>();
 
+    /// Every notification that a receiver has accepted.
+    final List<Notification> accepted = new ArrayList<>();
+
+    /// The generator URL of the posted alerts.
+    String sender = "";
+
+    /// Whether posts of alerts get 401.
+    boolean refusesPosts;
+
     private final List<String> news = new ArrayList<>();
 
     ProblemSite(int members, String routes, String own, String rules) {
         cluster = new SimCluster(new SplittableRandom(1), members);
         cluster.setup.configuration = SimSetup.configuration(routes, own, rules);
-        List<Integration> webhook = List.of(new Integration("webhook", 0, true, this::receive));
+        cluster.setup.hasJitter = false;
         cluster.setup.notifiers =
                 (_, routing) ->
                         routing.pipeline()
                                 .withReceivers(
                                         routing.pipeline().receivers().stream()
-                                                .map(each ->
-                                                        each.integrations().isEmpty()
-                                                                ? each
-                                                                : new Receiver(
-                                                                        each.name(), webhook))
+                                                .map(this::simulated)
                                                 .toList());
         cluster.startAll();
         pass(1);
+    }
+
+    private Receiver simulated(Receiver receiver) {
+        return new Receiver(
+                receiver.name(),
+                receiver.integrations().stream()
+                        .map(each -> each.sendingTo(this::receive))
+                        .toList());
     }
 
     static String rule(String name, String expression) {
@@ -101,6 +113,7 @@ final class ProblemSite implements AutoCloseable {
         if (broken.containsKey(sent.receiver())) {
             return broken.get(sent.receiver());
         }
+        accepted.add(sent);
         for (Alert alert : sent.alerts()) {
             delivered.put(alert.name(), alert);
             if (alert.name().startsWith("Tocsin")) {
@@ -164,6 +177,10 @@ final class ProblemSite implements AutoCloseable {
                         series.entrySet().stream()
                                 .map(each -> new Sample(each.getKey(), millis, each.getValue()))
                                 .toList());
+        if (refusesPosts) {
+            member.member().postRefused("10.0.0.7", "401 (Unauthorized)");
+            return;
+        }
         for (Labels labels : posted) {
             var _ =
                     member.post(now ->
@@ -173,7 +190,7 @@ final class ProblemSite implements AutoCloseable {
                                     now,
                                     now.plusSeconds(240),
                                     now,
-                                    "",
+                                    sender,
                                     false));
         }
     }

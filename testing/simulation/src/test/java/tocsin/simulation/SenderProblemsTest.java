@@ -10,13 +10,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.promql.value.StaleMarker;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -26,6 +29,7 @@ final class SenderProblemsTest {
 
     private static final Labels WATCHDOG = Labels.of("alertname", "Watchdog", "cluster", "eu");
     private static final String EXPIRED = "TocsinWatchdogExpired";
+    private static final String REFUSED = "TocsinAlertsRefused";
     private static final String STOPPED = "TocsinSamplesStopped";
 
     private ProblemSite site;
@@ -67,10 +71,83 @@ final class SenderProblemsTest {
     }
 
     @Test
-    void aRetiredPrometheusIsForgottenWithinAnHour() {
+    void aRetiredPrometheusIsForgottenWithinAnHourButIsNotCalledBack() {
+        post(1, "{}", WATCHDOG, WATCHDOG.with("cluster", "us"));
+        site.posted.remove(WATCHDOG);
+        assertThat(site.pass(60)).containsExactly("chat +" + EXPIRED, "chat -" + EXPIRED);
+        assertThat(site.delivered.get(EXPIRED).annotations().get("summary")).startsWith("Not back");
+    }
+
+    @Test
+    void theOnlyPrometheusIsReportedUntilItIsBack() {
         post(1, "{}", WATCHDOG);
         site.posted.clear();
-        assertThat(site.pass(60)).containsExactly("chat +" + EXPIRED, "chat -" + EXPIRED);
+        assertThat(site.pass(8 * 60)).containsOnly("chat +" + EXPIRED);
+        site.posted.add(WATCHDOG);
+        assertThat(site.pass(6)).containsExactly("chat -" + EXPIRED);
+    }
+
+    @Test
+    void newExternalLabelsAreNoDeathButASecondServerHidesNone() {
+        post(1, "{}");
+        site.sender = "http://localhost:9090/graph?g0.expr=vector%281%29";
+        site.posted.addAll(List.of(WATCHDOG, WATCHDOG.with("cluster", "us")));
+        site.pass(6);
+        site.posted.remove(WATCHDOG);
+        site.posted.add(WATCHDOG.with("region", "west"));
+        assertThat(site.pass(20)).isEmpty();
+        site.posted.remove(WATCHDOG.with("cluster", "us"));
+        assertThat(site.pass(12)).containsExactly("chat +" + EXPIRED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster,eu", "alertname,Watchdog", "severity,warning"})
+    void aSilenceOfTheWatchdogOrOfItsAlarmWakesNobody(String label, String value) {
+        post(1, "problems: {last_resort: boss}", WATCHDOG);
+        site.first().silence(Matcher.equal(label, value), Duration.ofHours(2), () -> {});
+        site.posted.clear();
+        assertThat(site.pass(60)).isEmpty();
+    }
+
+    @Test
+    void anAlarmDoesNotKeepADeadMansSwitchAlive() {
+        site =
+                new ProblemSite(
+                        1,
+                        ROUTES.replace("[alertname=Watchdog]", "[kind=heartbeat]"),
+                        "{}",
+                        NO_RULES);
+        site.posted.add(WATCHDOG.with("kind", "heartbeat"));
+        site.pass(6);
+        site.posted.clear();
+        assertThat(site.pass(20)).containsExactly("chat +" + EXPIRED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Slow", "Watchdog"})
+    void aRefusedSenderIsReportedOnceUntilItIsAccepted(String name) {
+        post(1, "{}", Labels.of("alertname", name, "severity", "warning"));
+        site.refusesPosts = true;
+        assertThat(site.pass(90)).containsExactly("chat +" + REFUSED);
+        assertThat(site.delivered.get(REFUSED).annotations().get("summary"))
+                .contains("10.0.0.7", "401");
+        site.refusesPosts = false;
+        assertThat(site.pass(12)).containsExactly("chat -" + REFUSED);
+    }
+
+    @Test
+    void aStrayClientBesideAWorkingSenderIsOnlyListed() {
+        Labels once = Labels.of("alertname", "BackupFailed", "severity", "warning");
+        post(1, "{}", WATCHDOG);
+        for (int minute = 0; minute < 30; minute++) {
+            site.first().member().postRefused("10.0.0.9", "401 (Unauthorized)");
+            site.posted.remove(once);
+            if (minute == 10) {
+                site.posted.add(once);
+            }
+            assertThat(site.pass(1)).isEmpty();
+        }
+        assertThat(site.problems()).containsExactly("alerts_refused quiet");
     }
 
     @Test
@@ -178,6 +255,20 @@ final class SenderProblemsTest {
         site.posted.clear();
         site.stopScraping("eu");
         assertThat(site.pass(70)).filteredOn(each -> each.contains("+")).hasSize(1);
+    }
+
+    @Test
+    void aSilentSourceIsGivenUpOnlyWhileAnotherLives() {
+        String silent = "TocsinSourceSilent";
+        twoSites(1, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}");
+        site.stopScraping("eu");
+        assertThat(site.pass(65)).containsExactly("pager +" + silent, "pager -" + silent);
+        assertThat(site.delivered.get(silent).annotations().get("summary")).startsWith("Not back");
+        scrapeEu();
+        site.stopScraping("us");
+        site.pass(70);
+        site.stopScraping("eu");
+        assertThat(site.pass(90)).containsExactly("pager +" + silent);
     }
 
     @Test

@@ -13,27 +13,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The stored alerts about dead senders. One dead Prometheus can cause three kinds of problem, and
+/// The stored alerts about dead senders. One dead Prometheus can cause four kinds of problem, and
 /// only the first starts an alert.
 public record DeadSenders(List<Alert> alerts, Optional<String> teamLabel) {
     /// Each kind is raised within this time after the sender was last heard.
     private static final Duration DETECTION = Duration.ofMinutes(20);
 
-    /// Those of the other two kinds. Call it on the pipeline's loop.
+    /// Those of the other kinds. Call it on the pipeline's loop.
     public static DeadSenders besides(ProblemKind own, Views views, Optional<String> teamLabel) {
         return new DeadSenders(
                 Stream.of(
                                 ProblemKind.SOURCE_SILENT,
                                 ProblemKind.SAMPLES_STOPPED,
+                                ProblemKind.ALERTS_REFUSED,
                                 ProblemKind.WATCHDOG_EXPIRED)
                         .filter(kind -> kind != own)
-                        .map(kind ->
-                                Matcher.equal(Labels.ALERT_NAME, kind.alarm().orElseThrow().name()))
+                        .map(kind -> Matcher.equal(Labels.ALERT_NAME, kind.alarmName()))
                         .flatMap(name ->
                                 views.candidates(List.of(name)).stream()
                                         .filter(alert ->
                                                 name.matches(alert.labels())
-                                                        && !AlarmLabels.isCopy(alert.labels())))
+                                                        && !AlarmLabels.isLastResort(
+                                                                alert.labels())))
                         .toList(),
                 teamLabel);
     }

@@ -13,13 +13,16 @@ import tocsin.problem.internal.ProblemKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the senders of alerts that have died: their `Watchdog` was refreshed regularly, and has
 /// expired without a resolution.
@@ -27,12 +30,19 @@ final class ExpiredWatchdogs implements Detector {
     /// For how long a `Watchdog` must have been refreshed.
     private static final Duration REGULAR = Duration.ofMinutes(2);
 
+    /// A restart with other external labels is over within this time.
+    private static final Duration RESTART = Duration.ofMinutes(15);
+
     private final ProblemMonitor.Parts parts;
     private final Supplier<ProblemMonitor.Config> config;
 
-    /// When each was first posted, if this member saw that, and otherwise its start. A script may
-    /// backdate its one alert.
-    private Optional<Map<Labels, Instant>> firstPosts = Optional.empty();
+    /// When each was first posted, if this member saw that. A script may backdate its one alert.
+    private Optional<Map<Labels, Optional<Instant>>> firstPosts = Optional.empty();
+
+    /// By sender. The store forgets an expired alert while the only sender is still away.
+    private Map<Labels, Alert> dead = Map.of();
+
+    private List<Labels> labels = List.of();
 
     ExpiredWatchdogs(ProblemMonitor.Parts parts, Supplier<ProblemMonitor.Config> config) {
         this.parts = parts;
@@ -50,47 +60,106 @@ final class ExpiredWatchdogs implements Detector {
                 parts.pipeline().views().candidates(List.of(AlarmLabels.WATCHDOG)).stream()
                         .filter(alert -> AlarmLabels.WATCHDOG.matches(alert.labels()))
                         .toList();
-        Map<Labels, Instant> first =
-                all.stream().collect(Collectors.toMap(Alert::labels, this::firstPost));
-        firstPosts = Optional.of(first);
-        Map<Labels, Alert> lastOfPair =
-                all.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        ExpiredWatchdogs::sender,
-                                        alert -> alert,
-                                        BinaryOperator.maxBy(Comparator.comparing(Alert::endsAt))));
-        List<Alert> expired =
-                lastOfPair.values().stream()
-                        .filter(alert ->
-                                alert.isExpired(now)
-                                        && !alert.isResolved(now.minus(Problem.MAYBE_INTENDED)))
-                        .filter(alert ->
-                                !firstPost(alert).plus(REGULAR).isAfter(alert.updatedAt())
-                                        && !isWatchedOtherwise(alert))
+        firstPosts =
+                Optional.of(
+                        all.stream().collect(Collectors.toMap(Alert::labels, this::seenFirstAt)));
+        var lastOfPair = new HashMap<>(dead);
+        all.forEach(alert -> lastOfPair.remove(sender(alert)));
+        for (Alert alert : all) {
+            lastOfPair.merge(
+                    sender(alert),
+                    alert,
+                    BinaryOperator.maxBy(Comparator.comparing(Alert::endsAt)));
+        }
+        labels =
+                Stream.concat(all.stream(), dead.values().stream())
+                        .map(Alert::labels)
+                        .distinct()
                         .toList();
-        if (expired.isEmpty()) {
+        lastOfPair.values().removeIf(alert -> !hasDied(alert, all, now));
+        dead = lastOfPair;
+        if (dead.isEmpty()) {
             return List.of();
         }
+        Instant othersHeardAt = lastHeardOfAnySender();
+        dead.values()
+                .removeIf(alert ->
+                        othersHeardAt.isAfter(alert.endsAt()) && now.isAfter(reportedUntil(alert)));
         var reported =
                 DeadSenders.besides(
                         ProblemKind.WATCHDOG_EXPIRED,
                         parts.pipeline().views(),
                         config.get().teamLabel());
-        return expired.stream().map(alert -> problem(alert, reported)).toList();
+        var found = new ArrayList<Problem>();
+        for (Alert alert : dead.values()) {
+            Problem problem = problem(alert, reported, now);
+            found.add(
+                    othersHeardAt.isAfter(alert.endsAt())
+                            ? problem.reportedUntil(reportedUntil(alert), now)
+                            : problem);
+        }
+        return found;
     }
 
-    private Instant firstPost(Alert alert) {
-        return Instants.later(
-                alert.startsAt(),
-                firstPosts
-                        .map(known -> known.getOrDefault(alert.labels(), alert.updatedAt()))
-                        .orElse(alert.startsAt()));
+    /// The labels of every `Watchdog` at the last search.
+    List<Labels> labels() {
+        return labels;
+    }
+
+    /// A sender may have been retired on purpose, unless no other is left.
+    private static Instant reportedUntil(Alert watchdog) {
+        return watchdog.endsAt().plus(Problem.MAYBE_INTENDED);
+    }
+
+    /// The alerts of Tocsin's own rules count, because these may have replaced the sender's.
+    private Instant lastHeardOfAnySender() {
+        return parts.pipeline().views().all().stream()
+                .filter(alert ->
+                        !AlarmLabels.isAlarm(alert.labels())
+                                && !alert.generatorUrl().equals(parts.externalUrl()))
+                .map(Alert::updatedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    private boolean hasDied(Alert watchdog, List<Alert> all, Instant now) {
+        if (!watchdog.isExpired(now) || isWatchedOtherwise(watchdog)) {
+            return false;
+        }
+        Instant firstPost =
+                Instants.later(
+                        watchdog.startsAt(), seenFirstAt(watchdog).orElse(watchdog.startsAt()));
+        boolean wasRegular =
+                dead.containsValue(watchdog)
+                        || !firstPost.plus(REGULAR).isAfter(watchdog.updatedAt());
+        return wasRegular && all.stream().noneMatch(other -> replaces(other, watchdog));
+    }
+
+    /// Empty for an alert that was there when this member started.
+    private Optional<Instant> seenFirstAt(Alert alert) {
+        return firstPosts.flatMap(
+                known -> known.getOrDefault(alert.labels(), Optional.of(alert.updatedAt())));
+    }
+
+    /// Whether the same Prometheus goes on with other external labels. Servers in different
+    /// clusters often have one URL, so the new alert must also have begun as the old one stopped. A
+    /// reload keeps the start of an alert.
+    private boolean replaces(Alert newer, Alert old) {
+        if (old.generatorUrl().isEmpty()
+                || !old.generatorUrl().equals(newer.generatorUrl())
+                || !newer.updatedAt().isAfter(old.updatedAt())) {
+            return false;
+        }
+        if (seenFirstAt(newer).isEmpty() && newer.startsAt().equals(old.startsAt())) {
+            return true;
+        }
+        Instant began = seenFirstAt(newer).orElse(newer.startsAt());
+        return began.isAfter(old.updatedAt()) && began.isBefore(old.updatedAt().plus(RESTART));
     }
 
     /// It comes from one of Tocsin's rules, or a heartbeat has the user's own timeout for it.
     private boolean isWatchedOtherwise(Alert alert) {
-        return alert.generatorUrl().startsWith(parts.externalUrl() + "/graph")
+        return parts.hasRaised(alert)
                 || config.get().heartbeats().stream()
                         .anyMatch(each ->
                                 !each.matchers().isEmpty()
@@ -101,20 +170,23 @@ final class ExpiredWatchdogs implements Detector {
         return AlarmLabels.withoutReplica(AlarmLabels.subject(alert.labels()));
     }
 
-    /// Without a majority, the refreshes may be going to the other members.
-    private Problem problem(Alert alert, DeadSenders reported) {
+    /// Without a majority, the refreshes may be going to the other members. Whoever has silenced
+    /// the `Watchdog` knows that its sender may stop.
+    private Problem problem(Alert alert, DeadSenders reported, Instant now) {
         Labels sender = sender(alert);
+        boolean isNews =
+                parts.cluster().isInMajority()
+                        && parts.pipeline().silences().muting(alert.labels(), now).isEmpty()
+                        && !reported.includes(sender, alert.updatedAt());
         return new Problem(
                 ProblemKind.WATCHDOG_EXPIRED,
                 sender,
-                parts.cluster().isInMajority() && !reported.includes(sender, alert.updatedAt())
-                        ? State.FIRING
-                        : State.PENDING,
+                isNews ? State.FIRING : State.PENDING,
                 "The sender of Watchdog%s has stopped; it was last heard at %s"
                         .formatted(
                                 sender.isEmpty() ? "" : sender,
                                 alert.updatedAt().truncatedTo(ChronoUnit.SECONDS)),
-                "Check that Prometheus, and do not trust the resolutions of its alerts. This alert"
-                        + " will end within an hour even if it stays away.");
+                "Check that Prometheus, and do not trust the resolutions of its alerts. While other"
+                    + " senders live, this alert will end within an hour even if it stays away.");
     }
 }

@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal.problem;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
@@ -19,8 +20,10 @@ import tocsin.problem.internal.ProblemKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,9 @@ final class FailingReceivers implements Detector {
     /// Ten minutes, with the delay of the alert.
     private static final Duration OUTAGE = Duration.ofMinutes(9);
 
+    /// After this long, alarms avoid an integration. Less wakes the pager for a hiccup of the chat.
+    private static final Duration HICCUP = Duration.ofMinutes(2);
+
     /// The shipped rules about delivery, which are alarms too.
     private static final Set<String> SHIPPED =
             Set.of("TocsinDeadLetters", "TocsinNotificationsFailing");
@@ -46,8 +52,10 @@ final class FailingReceivers implements Detector {
     private final Map<String, Instant> coveredAt = new HashMap<>();
 
     private int entries;
+    private Set<Place> broken = Set.of();
 
-    private record Failure(State state, String cause) {}
+    /// @param lost the user's alerts that an outbox entry has not delivered
+    private record Failure(State state, String cause, List<Alert> lost) {}
 
     FailingReceivers(AlertPipeline pipeline, OnCallHost host, PagingFailures paging) {
         this.pipeline = pipeline;
@@ -76,43 +84,68 @@ final class FailingReceivers implements Detector {
                                         Collectors.mapping(
                                                 Letters.Entry::letter, Collectors.toList())));
         var found = new ArrayList<Problem>();
+        var failing = new HashSet<Place>();
         for (Destination each : pipeline.notifications().destinations()) {
-            String receiver = each.place().receiver();
-            worst(receiver, byPlace.getOrDefault(each.place(), List.of()), now)
-                    .or(() ->
-                            each.health()
-                                    .lastFailure()
-                                    .filter(_ -> each.health().failures() > 0)
-                                    .map(last -> new Failure(State.QUIET, last.cause())))
-                    .map(failure -> problem(each.place(), failure))
-                    .map(problem ->
-                            covered.contains(receiver) && problem.state() == State.FIRING
-                                    ? problem.with(State.PENDING)
-                                    : problem)
-                    .ifPresent(found::add);
+            Place place = each.place();
+            List<Letter> own = byPlace.getOrDefault(place, List.of());
+            List<Failure> failures = failures(place.receiver(), own, now);
+            if (failures.stream().anyMatch(failure -> failure.state() == State.FIRING)
+                    || own.stream().anyMatch(entry -> showsOutage(entry, now))) {
+                failing.add(place);
+            }
+            if (!failures.isEmpty()) {
+                found.add(problem(place, failures, covered.contains(place.receiver()), now));
+            } else if (each.health().failures() > 0) {
+                each.health()
+                        .lastFailure()
+                        .ifPresent(last -> found.add(problem(place, State.QUIET, last.cause())));
+            }
         }
+        broken = failing;
         return found;
     }
 
+    /// The integrations that failed at the last search, whether for an alert or for an alarm.
+    Set<Place> broken() {
+        return broken;
+    }
+
+    private static boolean showsOutage(Letter entry, Instant now) {
+        if (entry.state() == Letter.State.DEAD) {
+            return entry.lastAt().plus(Problem.MAYBE_INTENDED).isAfter(now);
+        }
+        return entry.attempts() > 0
+                && !isRateLimited(entry)
+                && entry.since().plus(HICCUP).isBefore(now);
+    }
+
+    private static boolean isRateLimited(Letter entry) {
+        return entry.reason().equals(Delivery.Reason.RATE_LIMITED.label());
+    }
+
     /// An entry without an attempt counts while it waits behind one that is being retried.
-    private Optional<Failure> worst(String receiver, List<Letter> all, Instant now) {
+    private List<Failure> failures(String receiver, List<Letter> all, Instant now) {
         Optional<Letter> retried =
                 all.stream()
                         .filter(each -> each.attempts() > 0 && each.state() != Letter.State.DEAD)
                         .max(Comparator.comparing(Letter::lastAt));
-        return all.stream()
-                .flatMap(entry ->
-                        (entry.attempts() > 0 ? Stream.of(entry) : retried.stream())
-                                .map(attempt ->
-                                        new Failure(
-                                                state(receiver, entry, attempt, now),
-                                                attempt.cause())))
-                .max(Comparator.comparing(Failure::state));
+        var failures = new ArrayList<Failure>();
+        for (Letter entry : all) {
+            Optional<Letter> attempt = entry.attempts() > 0 ? Optional.of(entry) : retried;
+            if (attempt.isPresent()) {
+                failures.add(
+                        new Failure(
+                                state(receiver, entry, attempt.get(), now),
+                                attempt.get().cause(),
+                                firingAfter(entry, now.minus(Problem.MAYBE_INTENDED)).toList()));
+            }
+        }
+        return failures;
     }
 
     private State state(String receiver, Letter entry, Letter attempt, Instant now) {
         boolean isDead = attempt.state() == Letter.State.DEAD;
-        if ((!isDead && attempt.reason().equals(Delivery.Reason.RATE_LIMITED.label()))
+        if ((!isDead && isRateLimited(attempt))
                 || !firedAfter(entry, now.minus(Problem.MAYBE_INTENDED))) {
             return State.QUIET;
         }
@@ -135,16 +168,40 @@ final class FailingReceivers implements Detector {
     private boolean firedAfter(Letter entry, Instant time) {
         return entry.firing().isEmpty()
                 ? entry.resolved().isEmpty() && entry.lastAt().isAfter(time)
-                : entry.firing().stream()
-                        .flatMap(id -> pipeline.views().alert(id).stream())
-                        .map(AlertView::alert)
-                        .anyMatch(alert ->
-                                !alert.isResolved(time)
-                                        && AlarmLabels.alarm(alert.labels()).isEmpty()
-                                        && !SHIPPED.contains(alert.name()));
+                : firingAfter(entry, time).findAny().isPresent();
     }
 
-    private Problem problem(Place place, Failure failure) {
+    private Stream<Alert> firingAfter(Letter entry, Instant time) {
+        return entry.firing().stream()
+                .flatMap(id -> pipeline.views().alert(id).stream())
+                .map(AlertView::alert)
+                .filter(alert ->
+                        !alert.isResolved(time)
+                                && !AlarmLabels.isAlarm(alert.labels())
+                                && !SHIPPED.contains(alert.name()));
+    }
+
+    /// Somebody who has silenced all lost alerts knows of them, so no alarm starts then.
+    ///
+    /// @param isCovered whether `TocsinPagingFailed` reports the receiver
+    private Problem problem(Place place, List<Failure> failures, boolean isCovered, Instant now) {
+        Failure worst = Collections.max(failures, Comparator.comparing(Failure::state));
+        List<Labels> lost =
+                failures.stream()
+                        .filter(each -> each.state() != State.QUIET)
+                        .flatMap(each -> each.lost().stream())
+                        .map(Alert::labels)
+                        .toList();
+        boolean isSilenced =
+                !lost.isEmpty()
+                        && lost.stream()
+                                .noneMatch(each -> pipeline.silences().muting(each, now).isEmpty());
+        boolean waits = worst.state() == State.FIRING && (isCovered || isSilenced);
+        return problem(place, waits ? State.PENDING : worst.state(), worst.cause())
+                .losing(lost.stream());
+    }
+
+    private Problem problem(Place place, State state, String cause) {
         return new Problem(
                         ProblemKind.RECEIVER_FAILING,
                         Labels.of(
@@ -152,11 +209,11 @@ final class FailingReceivers implements Detector {
                                 place.receiver(),
                                 "integration",
                                 place.integration() + "[" + place.index() + "]"),
-                        failure.state(),
+                        state,
                         "Notifications to " + place + " are failing",
                         "Check its address and credentials; `tocsin outbox show` lists what is"
                                 + " undelivered. Last error: "
-                                + Problem.excerpt(failure.cause()))
+                                + Problem.excerpt(cause))
                 .ownedBy(host.reach().scopeOf(place.receiver()));
     }
 }

@@ -21,8 +21,7 @@ import java.util.Optional;
 /// Turns `problems.last_resort` into a first route, and `stop_watchdog` into an inhibition rule.
 /// Delivery and explanations thus need no special case. Neither matches what a team can post.
 public final class LastResort {
-    private static final String LONG_SILENCE =
-            ProblemKind.LONG_SILENCE.alarm().orElseThrow().name();
+    private static final String LONG_SILENCE = ProblemKind.LONG_SILENCE.alarmName();
 
     private LastResort() {}
 
@@ -81,8 +80,8 @@ public final class LastResort {
                 config.outbox());
     }
 
-    public static boolean isIn(PipelineConfig config) {
-        return config.route().children().stream()
+    static boolean isIn(Route tree) {
+        return tree.children().stream()
                 .limit(1)
                 .anyMatch(first -> first.matchers().contains(AlarmLabels.LAST_RESORT));
     }

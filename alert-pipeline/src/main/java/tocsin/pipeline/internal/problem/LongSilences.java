@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal.problem;
 
+import tocsin.alert.internal.Severity;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherText;
 import tocsin.pipeline.AlertPipeline;
@@ -49,11 +50,10 @@ final class LongSilences implements Detector {
                                         && !AlarmLabels.names(each.matchers(), "instance"))
                         .collect(Collectors.toMap(Silence::id, each -> each));
         if (!muting.containsAll(broad.keySet())) {
-            pipeline.views().candidates(List.of(AlarmLabels.CRITICAL)).stream()
+            pipeline.views().firing().stream()
                     .filter(alert ->
-                            !alert.isResolved(now)
-                                    && AlarmLabels.CRITICAL.matches(alert.labels())
-                                    && AlarmLabels.alarm(alert.labels()).isEmpty())
+                            Severity.of(alert.labels()) == Severity.CRITICAL
+                                    && !AlarmLabels.isAlarm(alert.labels()))
                     .forEach(alert ->
                             muting.addAll(pipeline.silences().muting(alert.labels(), now)));
         }

@@ -30,7 +30,7 @@ final class PagingFailures implements Detector {
 
     private final OnCallHost host;
     private final Supplier<ProblemSettings> settings;
-    private Map<String, Set<Alert>> withAlarms = Map.of();
+    private Set<String> exhausted = Set.of();
     private volatile Map<String, List<Alert>> failed = Map.of();
 
     PagingFailures(
@@ -48,7 +48,8 @@ final class PagingFailures implements Detector {
 
     @Override
     public List<Problem> find(Instant now) {
-        withAlarms = host.failedPages();
+        Map<String, Set<Alert>> withAlarms = host.failedPages();
+        exhausted = Set.copyOf(withAlarms.keySet());
         var current = new TreeMap<String, List<Alert>>();
         withAlarms.forEach((receiver, alerts) ->
                 current.put(receiver, alerts.stream().filter(this::counts).toList()));
@@ -67,14 +68,14 @@ final class PagingFailures implements Detector {
                 .toList();
     }
 
-    /// A failed alarm gets copies instead. If those are off, the other released alerts count, as
-    /// they always have.
+    /// A failed alarm takes another way instead. If that is turned off, the other old alarms count,
+    /// as they always have.
     private boolean counts(Alert alert) {
-        return AlarmLabels.alarm(alert.labels())
-                .filter(alarm ->
-                        settings.get().alerts()
-                                || ProblemKind.PAGING_FAILED.alarm().orElseThrow().equals(alarm))
-                .isEmpty();
+        if (!AlarmLabels.isAlarm(alert.labels())) {
+            return true;
+        }
+        return !settings.get().alerts()
+                && !alert.name().equals(ProblemKind.PAGING_FAILED.alarmName());
     }
 
     static Problem problem(String receiver, List<Alert> alerts, Reach reach) {
@@ -82,15 +83,15 @@ final class PagingFailures implements Detector {
                         ProblemKind.PAGING_FAILED,
                         Labels.of("receiver", receiver),
                         Problem.State.FIRING,
-                        "Every step and fallback of %s has failed for %s"
-                                .formatted(receiver, Problem.namesOf(alerts)),
+                        "Every step and fallback of " + receiver + " has failed",
                         "The errors are on the Receivers page, and in `tocsin outbox show`.")
+                .losing(alerts.stream().map(Alert::labels))
                 .ownedBy(reach.scopeOf(receiver));
     }
 
-    boolean hasFailed(String receiver, Alert alert) {
-        return withAlarms.getOrDefault(receiver, Set.of()).stream()
-                .anyMatch(each -> each.labels().equals(alert.labels()));
+    /// The receivers that have reached nobody with some alert or alarm.
+    Set<String> exhausted() {
+        return exhausted;
     }
 
     /// The receivers whose failures `TocsinPagingFailed` reports now.

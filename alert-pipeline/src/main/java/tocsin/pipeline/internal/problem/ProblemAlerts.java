@@ -1,16 +1,16 @@
 package tocsin.pipeline.internal.problem;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.alert.internal.Severity;
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.Notices;
 import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind.Outlet;
+import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.internal.ProblemKind.Origin;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,142 +18,165 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
-/// Raises, renews and resolves the alerts of problems, and their copies. Confined to the pipeline's
-/// loop.
+/// Keeps the alarms of problems firing, with the labels that [AlarmRouter] has chosen. Confined to
+/// the pipeline's loop.
 ///
-/// Members can see different things, as during a rollout. So that they do not undo each other's
-/// work, each resolves or rewords an alert only when its own view changes.
+/// A label set fires until its problem ends, so that nobody gets a false resolution. Members can
+/// see different things, as during a rollout. So that they do not undo each other's work, each
+/// resolves or rewords an alarm only when its own view changes.
 final class ProblemAlerts {
-    private static final Duration RESEND = Duration.ofSeconds(30);
+    private static final Duration FORWARD_INTERVAL = Duration.ofSeconds(30);
 
-    /// Of [Outlet#RULES]. A longer one delays the resolution. A shorter one ends while a single
-    /// member restarts.
-    private static final Duration LIFETIME = Duration.ofMinutes(2);
+    private final AlarmOutlet outlet;
+    private final Supplier<AlarmRouter> router;
 
-    /// Of the other alerts. It ends those whose cause went away during a restart.
-    private static final Duration NOTICE_LIFETIME = Duration.ofMinutes(10);
+    /// By the usual labels of each alarm, before relabeling.
+    private Map<Labels, Raised> raised = Map.of();
 
-    private final ProblemMonitor.Parts parts;
-    private final Supplier<ProblemMonitor.Config> config;
-    private final Notices notices;
-    private final AlarmCopies copies;
+    private static final class Raised {
+        private final ProblemKind kind;
 
-    /// This member's last version of each alert, by its labels before any relabeling.
-    private final Map<Labels, Alert> sent = new HashMap<>();
+        /// This member's last wording for each label set that fires.
+        private final Map<Labels, Labels> wordings = new TreeMap<>();
 
-    /// What this member keeps firing in its pipeline.
-    private Set<Labels> raised = Set.of();
+        private Instant forwardedAt = Instant.EPOCH;
 
-    ProblemAlerts(
-            ProblemMonitor.Parts parts,
-            Supplier<ProblemMonitor.Config> config,
-            AlarmDelivery delivery) {
-        this.parts = parts;
-        this.config = config;
-        notices = parts.host().notices(parts.externalUrl());
-        copies = new AlarmCopies(parts.pipeline(), notices, delivery);
+        Raised(ProblemKind kind) {
+            this.kind = kind;
+        }
     }
 
-    /// Takes over the failed pages from before a restart, whose cause may be gone.
-    void adopt() {
-        raised =
-                parts.host().reach().names().stream()
-                        .map(name -> PagingFailures.problem(name, List.of(), parts.host().reach()))
-                        .flatMap(problem -> firing(problem).stream())
-                        .map(Alert::labels)
-                        .collect(Collectors.toSet());
+    ProblemAlerts(AlarmOutlet outlet, Supplier<AlarmRouter> router) {
+        this.outlet = outlet;
+        this.router = router;
     }
 
-    /// The alert of a problem, if any member has raised it.
-    Optional<Alert> firing(Problem problem) {
-        return routedAs(problem).flatMap(notices::firing);
-    }
-
-    /// Empty if relabeling drops it.
-    private Optional<Labels> routedAs(Problem problem) {
-        Alert alert = alert(problem, parts.loop().now(), text(problem));
-        return switch (outlet(problem)) {
-            case PIPELINE -> Optional.of(alert.labels());
-            case LAST_RESORT ->
-                    Optional.of(AlarmLabels.lastResort(alert.labels(), config.get().teamLabel()))
-                            .filter(_ -> LastResort.isIn(parts.pipeline().config()));
-            case RULES, DETECTOR ->
-                    config.get().relabel().apply(List.of(alert)).stream()
-                            .map(Alert::labels)
-                            .findFirst();
-        };
-    }
-
-    /// Keeps the alerts of exactly these problems firing.
-    void raise(List<Problem> problems) {
-        var wanted = new TreeMap<Labels, Labels>();
-        var originals = new HashSet<Labels>();
+    /// Takes over the alarms of these problems from before a restart, whose cause may be gone.
+    void adopt(List<Problem> problems) {
+        raised = new TreeMap<>();
         for (Problem problem : problems) {
-            Optional<Labels> labels = routedAs(problem);
-            switch (outlet(problem)) {
-                case PIPELINE, LAST_RESORT ->
-                        labels.ifPresent(found -> wanted.put(found, next(problem).annotations()));
-                case RULES -> sendIfDue(problem);
-                case DETECTOR -> {}
+            Labels usual = usualLabels(problem);
+            if (outlet.firing(problem.kind(), usual).isPresent()) {
+                raised.computeIfAbsent(usual, _ -> new Raised(problem.kind()))
+                        .wordings
+                        .put(usual, Labels.EMPTY);
             }
-            labels.filter(_ -> outlet(problem) != Outlet.LAST_RESORT).ifPresent(originals::add);
         }
-        sent.keySet()
-                .retainAll(
-                        problems.stream().map(ProblemAlerts::labels).collect(Collectors.toSet()));
-        if (config.get().settings().alerts()) {
-            wanted.putAll(copies.needed(originals, config.get().teamLabel(), parts.loop().now()));
-        }
-        wanted.forEach((labels, text) -> notices.raise(labels, text, NOTICE_LIFETIME));
-        raised.stream().filter(labels -> !wanted.containsKey(labels)).forEach(notices::resolve);
-        raised = wanted.keySet();
     }
 
-    private void sendIfDue(Problem problem) {
-        Alert last = sent.get(labels(problem));
-        if (last == null
-                || Duration.between(last.updatedAt(), parts.loop().now()).abs().compareTo(RESEND)
+    /// The alarm of a problem, if any member has raised it.
+    Optional<Alert> firing(Problem problem) {
+        return firingAnywhere(problem).stream().findFirst();
+    }
+
+    private List<Alert> firingAnywhere(Problem problem) {
+        return routedAs(problem).stream()
+                .flatMap(usual -> router.get().possible(problem, usual).stream())
+                .flatMap(labels -> outlet.firing(problem.kind(), labels).stream())
+                .toList();
+    }
+
+    /// Keeps the alarms of exactly these problems firing.
+    void raise(List<ListedProblem> problems) {
+        var next = new TreeMap<Labels, Raised>();
+        for (ListedProblem listed : problems) {
+            Problem problem = listed.problem();
+            Raised alarm = raised.getOrDefault(usualLabels(problem), new Raised(problem.kind()));
+            if (next.putIfAbsent(usualLabels(problem), alarm) == null) {
+                routedAs(problem).ifPresent(usual -> raise(problem, usual, alarm));
+                forwardIfDue(listed, alarm);
+            }
+        }
+        raised.forEach((key, alarm) -> {
+            if (!next.containsKey(key) && origin(alarm.kind) == Origin.PIPELINE) {
+                alarm.wordings.keySet().forEach(labels -> outlet.resolve(alarm.kind, labels));
+            }
+        });
+        raised = next;
+    }
+
+    private void raise(Problem problem, Labels usual, Raised alarm) {
+        Set<Labels> wanted = new HashSet<>(alarm.wordings.keySet());
+        firingAnywhere(problem).forEach(found -> wanted.add(found.labels()));
+        Set<Labels> firing = Set.copyOf(wanted);
+        for (Labels chosen : router.get().choose(problem, usual)) {
+            if (isNews(chosen, firing)) {
+                wanted.add(chosen);
+            }
+        }
+        if (origin(problem.kind()) == Origin.DETECTOR) {
+            wanted.remove(usual);
+        }
+        for (Labels labels : wanted.stream().sorted().toList()) {
+            Labels own = annotations(problem, labels);
+            boolean isUnchanged = own.equals(alarm.wordings.put(labels, own));
+            Optional<Alert> stored = outlet.firing(problem.kind(), labels);
+            outlet.raise(
+                    problem.kind(),
+                    labels,
+                    isUnchanged && stored.isPresent() ? stored.get().annotations() : own);
+        }
+    }
+
+    /// The choice changes as lost alerts come and go. Another label set is worth a notification if
+    /// it reaches somebody new, or somebody who has only had a less urgent one.
+    private boolean isNews(Labels chosen, Set<Labels> firing) {
+        if (firing.isEmpty() || AlarmLabels.isLastResort(chosen)) {
+            return true;
+        }
+        var unaware = new HashSet<>(router.get().hearing(chosen));
+        firing.stream()
+                .filter(labels -> Severity.of(labels).isUrgent() || !Severity.of(chosen).isUrgent())
+                .forEach(labels -> unaware.removeAll(router.get().hearing(labels)));
+        return !unaware.isEmpty();
+    }
+
+    private void forwardIfDue(ListedProblem listed, Raised alarm) {
+        Instant now = outlet.parts().loop().now();
+        if (origin(alarm.kind) == Origin.MEMBER
+                && Duration.between(alarm.forwardedAt, now).abs().compareTo(FORWARD_INTERVAL)
                         >= 0) {
-            parts.ruleAlerts().accept(List.of(next(problem)));
+            alarm.forwardedAt = now;
+            outlet.forward(usualAlert(listed.problem(), listed.since()));
         }
     }
 
-    /// The version to send now. It keeps a peer's wording, unless this member's has changed.
-    private Alert next(Problem problem) {
-        Optional<Alert> last = Optional.ofNullable(sent.get(labels(problem)));
-        Optional<Alert> stored = firing(problem);
-        Instant start = stored.or(() -> last).map(Alert::startsAt).orElse(parts.loop().now());
-        Alert own = alert(problem, start, text(problem));
-        sent.put(own.labels(), own);
-        return stored.filter(
-                        _ -> last.map(Alert::annotations).equals(Optional.of(own.annotations())))
-                .map(found -> alert(problem, start, found.annotations()))
-                .orElse(own);
+    /// The usual labels of an alarm in the own pipeline. Empty if it does not get there.
+    private Optional<Labels> routedAs(Problem problem) {
+        if (origin(problem.kind()) == Origin.PIPELINE) {
+            return Optional.of(usualLabels(problem));
+        }
+        Alert alert = usualAlert(problem, outlet.parts().loop().now());
+        return outlet.config().get().relabel().apply(List.of(alert)).stream()
+                .map(Alert::labels)
+                .findFirst();
     }
 
-    private Alert alert(Problem problem, Instant start, Labels text) {
-        Instant now = parts.loop().now();
-        return new Alert(
-                labels(problem),
-                text,
-                Instants.earlier(start, now),
-                now.plus(LIFETIME),
-                now,
-                parts.externalUrl() + "/" + problem.kind().page(),
-                false);
+    private Alert usualAlert(Problem problem, Instant start) {
+        Labels labels = usualLabels(problem);
+        return outlet.alert(problem.kind(), labels, annotations(problem, labels), start);
     }
 
-    private static Labels labels(Problem problem) {
+    /// An alarm with a team's label is that team's to see, so it names only that team's alerts.
+    private Labels annotations(Problem problem, Labels alarm) {
+        Optional<String> teamLabel = outlet.config().get().teamLabel().filter(alarm::has);
+        Problem visible =
+                teamLabel
+                        .map(label ->
+                                problem.losing(
+                                        problem.lost().stream()
+                                                .filter(lost ->
+                                                        lost.get(label).equals(alarm.get(label)))))
+                        .orElse(problem);
+        return Labels.of("summary", visible.summary(), "description", problem.advice());
+    }
+
+    private static Labels usualLabels(Problem problem) {
         return AlarmLabels.of(problem.kind(), problem.subject());
     }
 
-    private static Labels text(Problem problem) {
-        return Labels.of("summary", problem.summary(), "description", problem.advice());
-    }
-
-    private static Outlet outlet(Problem problem) {
-        return problem.kind().alarm().orElseThrow().outlet();
+    private static Origin origin(ProblemKind kind) {
+        return kind.alarm().orElseThrow().origin();
     }
 }

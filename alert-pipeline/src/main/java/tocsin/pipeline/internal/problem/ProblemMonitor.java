@@ -7,7 +7,9 @@ import tocsin.cluster.ClusterView;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
 import tocsin.problem.internal.ListedProblem;
@@ -15,6 +17,7 @@ import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.problem.internal.ProblemList;
 import tocsin.problem.internal.ProblemSettings;
+import tocsin.routing.Route;
 
 import java.util.Collection;
 import java.util.List;
@@ -27,8 +30,8 @@ import java.util.stream.Stream;
 /// Keeps the list of problems up to date, and raises their alerts. Confined to the pipeline's loop.
 ///
 /// ```text
-/// detectors -> ProblemList -> ProblemAlerts -> the user's routes
-///                                  +-> AlarmCopies -> the other severity -> the last resort
+/// detectors -> ProblemList -> ProblemAlerts -> AlarmOutlet -> the user's routes; the last resort
+///                             asks AlarmRouter
 /// ```
 ///
 /// Every member does all of this by itself. They raise the same alerts, which the pipeline notifies
@@ -37,26 +40,52 @@ public final class ProblemMonitor {
     private final EventLoop loop;
     private final Supplier<Config> config;
     private final Detectors detectors;
+    private final Parts parts;
+    private final PagingFailures paging;
+    private final FailingReceivers receivers;
+    private final ExpiredWatchdogs watchdogs;
+    private final RefusedSenders refusals;
     private final ProblemAlerts alerts;
     private final ProblemList list;
     private List<Problem> reported = List.of();
+    private RouteFacts routes;
     private boolean started;
 
     /// The components that it uses.
     ///
     /// @param ruleAlerts sends alerts as those of rules are sent
+    /// @param externalAlerts sends alerts only to external Alertmanagers
     public record Parts(
             EventLoop loop,
             AlertPipeline pipeline,
             OnCallHost host,
             ClusterView cluster,
             Consumer<List<Alert>> ruleAlerts,
-            String externalUrl) {}
+            Consumer<List<Alert>> externalAlerts,
+            String externalUrl) {
+        /// For a pipeline without rules and external Alertmanagers.
+        public Parts(
+                EventLoop loop,
+                AlertPipeline pipeline,
+                OnCallHost host,
+                ClusterView cluster,
+                String externalUrl) {
+            this(loop, pipeline, host, cluster, _ -> {}, _ -> {}, externalUrl);
+        }
+
+        /// Whether an alert comes from Tocsin's rules or is built in, and so has no sender.
+        boolean hasRaised(Alert alert) {
+            return AlarmLabels.isAlarm(alert.labels())
+                    || alert.generatorUrl().equals(externalUrl)
+                    || alert.generatorUrl().startsWith(externalUrl + "/graph");
+        }
+    }
 
     /// What a reload can change.
     ///
     /// @param teamLabel empty without teams
-    /// @param relabel gives the alerts of rules the labels with which they are routed
+    /// @param relabel gives the alerts of rules the labels with which they are routed. It leaves
+    ///   out those that do not enter the own pipeline
     public record Config(
             ProblemSettings settings,
             Collection<Heartbeat> heartbeats,
@@ -69,24 +98,52 @@ public final class ProblemMonitor {
     }
 
     /// @param others further detectors, which run on the loop and must not block
-    public ProblemMonitor(
-            Parts parts, Supplier<Config> config, PrometheusRegistry registry, Detector... others) {
-        this.loop = parts.loop();
-        this.config = config;
-        var paging = new PagingFailures(parts.host(), () -> config.get().settings(), registry);
+    public ProblemMonitor(AlarmOutlet outlet, PrometheusRegistry registry, Detector... others) {
+        parts = outlet.parts();
+        config = outlet.config();
+        loop = parts.loop();
+        routes = new RouteFacts(parts.pipeline().config().route());
+        paging = new PagingFailures(parts.host(), () -> config.get().settings(), registry);
+        receivers = new FailingReceivers(parts.pipeline(), parts.host(), paging);
+        watchdogs = new ExpiredWatchdogs(parts, config);
+        refusals = new RefusedSenders(parts, config);
         Stream<Detector> own =
                 Stream.of(
                         paging,
-                        new FailingReceivers(parts.pipeline(), parts.host(), paging),
-                        new UnroutedAlerts(parts.pipeline(), parts.host()),
-                        new ExpiredWatchdogs(parts, config),
+                        receivers,
+                        new UnroutedAlerts(parts.pipeline(), parts.host(), this::routes),
+                        refusals,
+                        watchdogs,
                         new LongSilences(parts.pipeline()),
+                        outlet::sent,
                         _ -> deadEnds(parts.host()));
         detectors = new Detectors(Stream.concat(own, Stream.of(others)).toList());
-        alerts =
-                new ProblemAlerts(
-                        parts, config, new AlarmDelivery(parts.pipeline(), parts.host(), paging));
+        alerts = new ProblemAlerts(outlet, this::router);
         list = new ProblemList(alerts::firing, registry);
+    }
+
+    private RouteFacts routes() {
+        Route tree = parts.pipeline().config().route();
+        if (!routes.tree().equals(tree)) {
+            routes = new RouteFacts(tree);
+        }
+        return routes;
+    }
+
+    private AlarmRouter router() {
+        return new AlarmRouter(
+                routes(),
+                new Audience(parts.host().reach(), receivers.broken(), paging.exhausted()),
+                config.get().settings(),
+                config.get().teamLabel(),
+                watchdogs.labels());
+    }
+
+    /// Notes that the HTTP server has refused a post of alerts as a whole. Thread-safe.
+    ///
+    /// @param status such as `401 (Unauthorized)`
+    public void postRefused(String address, String status) {
+        refusals.add(address, status);
     }
 
     private static List<Problem> deadEnds(OnCallHost host) {
@@ -103,7 +160,11 @@ public final class ProblemMonitor {
     /// Begins to check and to raise alerts, once the state of peers has arrived.
     public void start() {
         started = true;
-        alerts.adopt();
+        Reach reach = parts.host().reach();
+        alerts.adopt(
+                reach.names().stream()
+                        .map(name -> PagingFailures.problem(name, List.of(), reach))
+                        .toList());
         if (!reported.isEmpty()) {
             check();
         }
@@ -137,10 +198,9 @@ public final class ProblemMonitor {
                 loop.now());
         alerts.raise(
                 list.current().stream()
-                        .map(ListedProblem::problem)
                         .filter(each ->
-                                each.state() == Problem.State.FIRING
-                                        && each.kind().alarm().isPresent())
+                                each.problem().state() == Problem.State.FIRING
+                                        && each.problem().kind().alarm().isPresent())
                         .toList());
     }
 }

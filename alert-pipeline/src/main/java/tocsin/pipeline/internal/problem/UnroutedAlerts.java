@@ -2,8 +2,6 @@ package tocsin.pipeline.internal.problem;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
-import tocsin.labels.Matcher;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
@@ -20,12 +18,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Finds the critical alerts that reach nobody although no route has singled them out for that.
-record UnroutedAlerts(AlertPipeline pipeline, OnCallHost host) implements Detector {
-    private static final int MAX_EXAMPLES = 100;
+/// Finds the urgent alerts that reach nobody although no route has singled them out for that, by an
+/// empty receiver or by a negative matcher.
+record UnroutedAlerts(AlertPipeline pipeline, OnCallHost host, Supplier<RouteFacts> routes)
+        implements Detector {
+    private static final int MAX_EXAMPLES = 1000;
 
     @Override
     public Duration pause() {
@@ -35,58 +35,46 @@ record UnroutedAlerts(AlertPipeline pipeline, OnCallHost host) implements Detect
     @Override
     public List<Problem> find(Instant now) {
         Reach reach = host.reach();
-        Route tree = pipeline.config().route();
+        RouteFacts facts = routes.get();
         Set<Route> sinks =
-                catchAll(tree)
-                        .filter(route -> reach.discards(route.receiver()))
+                facts.routes().stream()
+                        .filter(route ->
+                                facts.isCatchAll(route) && reach.discards(route.receiver()))
                         .collect(Collectors.toSet());
         if (sinks.isEmpty() || reach.working().isEmpty()) {
             return List.of();
         }
         Views views = pipeline.views();
-        List<Alert> lost =
-                views
-                        .receivedBy(
-                                views.candidates(List.of(AlarmLabels.CRITICAL)),
-                                sinks.stream().map(Route::receiver).collect(Collectors.toSet()))
-                        .stream()
+        Set<String> receivers = sinks.stream().map(Route::receiver).collect(Collectors.toSet());
+        List<Labels> lost =
+                views.receivedBy(views.firing(), receivers).stream()
                         .filter(alert ->
-                                !alert.isResolved(now)
-                                        && AlarmLabels.CRITICAL.matches(alert.labels())
-                                        && AlarmLabels.alarm(alert.labels()).isEmpty())
+                                AlarmLabels.isUrgent(alert.labels())
+                                        && !AlarmLabels.isAlarm(alert.labels())
+                                        && !isMuted(alert))
+                        .map(Alert::labels)
                         .filter(alert ->
-                                views.of(List.of(alert), StateFilter.ALL)
-                                                .getFirst()
-                                                .status()
-                                                .state()
-                                        == AlertStatus.State.ACTIVE)
-                        .filter(alert -> sinks.containsAll(tree.match(alert.labels())))
+                                sinks.containsAll(facts.tree().match(alert))
+                                        && facts.excluding(alert).isEmpty())
                         .limit(MAX_EXAMPLES)
                         .toList();
-        return lost.isEmpty()
-                ? List.of()
-                : List.of(
-                        new Problem(
+        if (lost.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                new Problem(
                                 ProblemKind.ALERTS_UNROUTED,
                                 Labels.EMPTY,
                                 Problem.State.FIRING,
-                                "Critical alerts reach no integration: " + Problem.namesOf(lost),
+                                "Urgent alerts reach no integration",
                                 "Add a route for them. If nobody needs them, send them to an empty"
-                                        + " receiver by a route with matchers."));
+                                        + " receiver by a route with matchers.")
+                        .losing(lost.stream()));
     }
 
-    private static Stream<Route> catchAll(Route route) {
-        return route.matchers().stream().allMatch(UnroutedAlerts::matchesAll)
-                ? Stream.concat(
-                        Stream.of(route),
-                        route.children().stream().flatMap(UnroutedAlerts::catchAll))
-                : Stream.empty();
-    }
-
-    private static boolean matchesAll(Matcher matcher) {
-        return matcher.type() == MatchType.MATCHES
-                && (matcher.value().equals(".*")
-                        || (matcher.value().equals(".+")
-                                && matcher.name().equals(Labels.ALERT_NAME)));
+    private boolean isMuted(Alert alert) {
+        AlertStatus status =
+                pipeline.views().of(List.of(alert), StateFilter.ALL).getFirst().status();
+        return status.state() != AlertStatus.State.ACTIVE;
     }
 }

@@ -2,8 +2,10 @@ package tocsin.server.member;
 
 import org.slf4j.LoggerFactory;
 
+import tocsin.alert.Alert;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.mesh.wire.Lane;
+import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.rules.RuleGroupSpec;
@@ -24,7 +26,6 @@ import tocsin.server.member.environment.StartException;
 import tocsin.server.member.environment.Work;
 import tocsin.server.member.health.MemberHealth;
 import tocsin.server.member.memory.MemoryPart;
-import tocsin.server.member.problems.DetectorAlerts;
 import tocsin.server.member.problems.ProblemsPart;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RuleAlertSink;
@@ -68,6 +69,7 @@ public final class Member {
     private final MemberHealth health;
     private final MemoryPart memory;
     private final TeamsPart teams;
+    private final AlarmOutlet alarms;
     private final ProblemsPart problems;
     private final RuleChangeRecorder changes;
     private final RoutingChanges routingChanges;
@@ -103,9 +105,9 @@ public final class Member {
         onCall =
                 OnCallPart.open(
                         pipeline, mesh, settings.externalUrl(), first.onCall(), environment);
-        var builtIn = new DetectorAlerts(config);
         var alerts =
-                new RuleAlertSink(pipeline, config::own, environment.outputs(), builtIn::admit);
+                new RuleAlertSink(pipeline, config::own, environment.outputs(), this::sendAlarm);
+        alarms = ProblemsPart.outlet(config, pipeline, alerts, settings, environment);
         var storages =
                 new RoutedStorages(
                         store, queries, config::own, settings.externalUrl(), environment.clock());
@@ -131,10 +133,14 @@ public final class Member {
                 new ProblemsPart(
                         new ProblemsPart.Joined(
                                 config, store, mesh, ingestion, pipeline, onCall, rules, sources,
-                                builtIn, teams, health),
-                        alerts,
+                                teams, health),
+                        alarms,
                         settings,
                         environment);
+    }
+
+    private void sendAlarm(Alert alarm) {
+        alarms.send(alarm);
     }
 
     /// Opens a member. Its components are registered with the environment, even if this fails.
@@ -356,6 +362,12 @@ public final class Member {
     /// What is wrong now.
     public List<ListedProblem> problems() {
         return problems.current();
+    }
+
+    /// Notes that a post of alerts was refused as a whole, with a status such as `401
+    /// (Unauthorized)`.
+    public void postRefused(String address, String status) {
+        problems.postRefused(address, status);
     }
 
     public TeamsPart teams() {

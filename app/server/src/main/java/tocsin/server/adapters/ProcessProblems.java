@@ -1,5 +1,6 @@
 package tocsin.server.adapters;
 
+import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
@@ -13,19 +14,24 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /// The problems that only the process around a member knows.
+///
+/// @param keepsLastValid whether `TocsinConfigInvalid` reports a refused reload
 public record ProcessProblems(
         ConfigReader reader,
         RuleShadow shadowRules,
         List<LoopThread> loops,
-        BooleanSupplier teamsAreOpen)
+        BooleanSupplier teamsAreOpen,
+        boolean keepsLastValid)
         implements Detector {
     @Override
     public List<Problem> find(Instant now) {
         var found = new ArrayList<Problem>();
         if (reader.refused().isPresent()) {
             found.add(
-                    Problem.quiet(
+                    new Problem(
                             ProblemKind.RELOAD_FAILED,
+                            Labels.EMPTY,
+                            keepsLastValid ? Problem.State.QUIET : Problem.State.FIRING,
                             "Configuration reload failed",
                             "The log has the errors. Correct the files, and reload."));
         }

@@ -12,6 +12,7 @@ import tocsin.reason.Reason;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /// Records the requests with alerts or samples that the HTTP server refuses as a whole, for example
 /// for wrong credentials. Nothing of their content is kept.
@@ -20,9 +21,13 @@ public final class RefusedRequests extends Handler.Wrapper {
 
     private final Map<String, Reason> byPath;
     private final RejectionRecorder recorder;
+    private final BiConsumer<String, String> refusedAlerts;
 
     /// @param prefix the route prefix
-    public RefusedRequests(String prefix, RejectionRecorder recorder) {
+    /// @param refusedAlerts gets the address and the status of each refused post of alerts
+    public RefusedRequests(
+            String prefix, RejectionRecorder recorder, BiConsumer<String, String> refusedAlerts) {
+        this.refusedAlerts = refusedAlerts;
         this.recorder = recorder;
         byPath =
                 Map.of(
@@ -42,15 +47,14 @@ public final class RefusedRequests extends Handler.Wrapper {
     }
 
     private void record(Reason reason, Request request, int status) {
-        if (STATUSES.contains(status)) {
-            recorder.add(
-                    reason,
-                    Labels.EMPTY,
-                    "a request from %s got status %d (%s)"
-                            .formatted(
-                                    Request.getRemoteAddr(request),
-                                    status,
-                                    HttpStatus.getMessage(status)));
+        if (!STATUSES.contains(status)) {
+            return;
+        }
+        String address = Request.getRemoteAddr(request);
+        String text = status + " (" + HttpStatus.getMessage(status) + ")";
+        recorder.add(reason, Labels.EMPTY, "a request from " + address + " got status " + text);
+        if (reason == Reason.ALERTS_REFUSED) {
+            refusedAlerts.accept(address, text);
         }
     }
 }

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.files.internal.FileSnapshot;
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
@@ -68,8 +69,12 @@ public final class ConfigMonitor implements Detector {
         web.errors()
                 .ifPresent(errors ->
                         found.add(
-                                Problem.quiet(
+                                new Problem(
                                         ProblemKind.RELOAD_FAILED,
+                                        Labels.EMPTY,
+                                        options.keepLastValid()
+                                                ? Problem.State.QUIET
+                                                : Problem.State.FIRING,
                                         "The web configuration is invalid",
                                         "Correct "
                                                 + LoadRecorder.errors(errors, Set.of())

@@ -252,7 +252,8 @@ public final class Assembly {
                         () ->
                                 options.isOpenToOthers()
                                         && config.scopes().enabled()
-                                        && !security.requiresAuthentication());
+                                        && !security.requiresAuthentication(),
+                        options.keepLastValid());
         member.start(
                 served,
                 shadowRules::rulesLoaded,

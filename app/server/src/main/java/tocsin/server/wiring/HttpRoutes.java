@@ -237,7 +237,9 @@ record HttpRoutes(
         pages.add(new MetricsPage(registry));
         pages.add(control);
         pages.add(new RequestMetrics(prefix, registry));
-        pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts()));
+        pages.add(
+                new RefusedRequests(
+                        prefix, member.pipeline().rejectedAlerts(), member::postRefused));
         pages.add(telemetry.requestHandler());
         // The last handler is the outermost.
         configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs)));

@@ -32,6 +32,7 @@ import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
+import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
@@ -167,8 +168,9 @@ final class ResumedMember implements AutoCloseable {
         calendars.use(config.schedules());
         part.start();
         new ProblemMonitor(
-                        new ProblemMonitor.Parts(loop, pipeline, host, peers, _ -> {}, URL),
-                        () -> ProblemMonitor.Config.of(config.problems()),
+                        new AlarmOutlet(
+                                new ProblemMonitor.Parts(loop, pipeline, host, peers, URL),
+                                () -> ProblemMonitor.Config.of(config.problems())),
                         registry)
                 .start();
     }

@@ -87,6 +87,18 @@ class LastValidConfigTest {
         assertThat(api.get("/api/v2/receivers")).contains("included");
         eventually(() -> assertThat(api.get("/api/v1/rules")).contains("kept"));
         assertThat(api.get("/metrics")).contains("config_last_reload_successful 0");
+        assertThat(api.get("/metrics")).doesNotContain("kind=\"reload_failed\",state=\"pending\"");
+    }
+
+    @Test
+    void withoutTheCopyARefusedReloadWillRaiseAnAlarmOfItsOwn() throws Exception {
+        Endpoint api = start("--log.level=info");
+        write("alertmanager.yml", MISSPELT);
+        assertThatThrownBy(() -> api.send("POST", "/-/reload", "")).hasMessageContaining("500");
+
+        eventually(() ->
+                assertThat(api.get("/metrics"))
+                        .contains("kind=\"reload_failed\",state=\"pending\""));
     }
 
     @Test

@@ -150,16 +150,15 @@ final class Isolation {
                                 + " its peers and its senders.");
             Instant end = fires ? now.plus(context.timing().senderSilence().multipliedBy(4)) : now;
             context.alerts()
-                    .accept(
-                            List.of(
-                                    new Alert(
-                                            labels,
-                                            annotations,
-                                            start.get(),
-                                            end,
-                                            now,
-                                            context.settings().externalUrl(),
-                                            false)));
+                    .acceptAlarm(
+                            new Alert(
+                                    labels,
+                                    annotations,
+                                    start.get(),
+                                    end,
+                                    now,
+                                    context.settings().externalUrl(),
+                                    false));
         }
     }
 }

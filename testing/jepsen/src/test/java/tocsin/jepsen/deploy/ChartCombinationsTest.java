@@ -75,6 +75,7 @@ class ChartCombinationsTest {
                     extraArgs: [--cluster.tls-config=/a], cluster: {secretName: a} | will not start
                     javaOptions: -Xss1m, extraEnv: [{name: TOCSIN_JAVA_OPTS, value: SECRET}] | javaOptions
                     extraEnv: [{name: POD_IP, value: a}] | repeats POD_IP
+                    extraEnv: [{name: TOCSIN_NAMESPACE, value: a}] | repeats TOCSIN_NAMESPACE
                     extraVolumes: [{name: data}] | another name
                     ingress: {host: a} | needs ingress.enabled
                     serviceMonitor: {labels: {a: b}} | needs serviceMonitor.enabled

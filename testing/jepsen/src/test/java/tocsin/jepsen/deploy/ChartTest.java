@@ -111,6 +111,10 @@ class ChartTest {
                         .map(word -> word.replace("$(POD_IP)", "10.0.0.7"))
                         .toArray(String[]::new);
         assertThat(CommandLineReader.read(line)).isInstanceOf(Request.Serve.class);
+        assertThat(member.getEnv())
+                .filteredOn(variable -> variable.getName().equals("TOCSIN_NAMESPACE"))
+                .map(variable -> variable.getValueFrom().getFieldRef().getFieldPath())
+                .containsExactly("metadata.namespace");
     }
 
     static PodTemplateSpec pods(List<Object> objects) {

@@ -1,10 +1,15 @@
 package tocsin.server.cli.config;
 
+import tocsin.config.Scopes;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 import tocsin.oncall.internal.Reach;
+import tocsin.outbox.Place;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.pipeline.internal.problem.AlarmRouter;
+import tocsin.pipeline.internal.problem.Audience;
+import tocsin.pipeline.internal.problem.RouteFacts;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
@@ -16,72 +21,133 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Says who would hear of it if the default receiver broke, while nothing is muted.
+/// Says who would hear of it if a receiver broke while nothing is muted. It asks the [AlarmRouter]
+/// that a server uses.
 final class AlarmForecast {
-    private AlarmForecast() {}
+    private static final String ADVICE =
+            "name another receiver in problems.last_resort of tocsin.yml";
+    private static final List<Labels> WATCHDOGS =
+            List.of(Labels.of(Labels.ALERT_NAME, "Watchdog", AlarmLabels.SEVERITY, "none"));
 
-    /// If the default receiver discards its alerts, it is about that of critical alerts. Empty if
-    /// that does too.
-    static Optional<String> of(JoinedFiles files) {
+    private final RouteFacts routes;
+    private final Reach reach;
+    private final ProblemSettings settings;
+    private final Optional<String> teamLabel;
+
+    /// What follows when a receiver loses an alert.
+    ///
+    /// @param hearing the receivers that would get the alarm
+    private record Result(ProblemKind kind, Set<String> hearing, boolean stopsWatchdog) {}
+
+    private AlarmForecast(JoinedFiles files) {
         PipelineConfig config = files.pipeline();
-        Reach reach = ConfiguredReach.offline(config.receivers(), config.outbox(), files.onCall());
-        return Stream.concat(
-                        Stream.of(config.route()),
-                        config.route().match(Labels.of("severity", "critical")).stream())
-                .map(Route::receiver)
-                .filter(name -> !reach.discards(name))
-                .findFirst()
-                .map(broken ->
-                        "If the receiver "
-                                + Quoting.quote(broken)
-                                + " breaks, "
-                                + outcome(
-                                        broken, config.route(), reach, files.onCall().problems()));
+        routes = new RouteFacts(config.route());
+        reach = ConfiguredReach.offline(config.receivers(), config.outbox(), files.onCall());
+        settings = files.onCall().problems();
+        teamLabel =
+                Optional.of(files.settings().scopes()).filter(Scopes::enabled).map(Scopes::label);
     }
 
-    private static String outcome(
-            String broken, Route tree, Reach reach, ProblemSettings settings) {
-        Optional<String> integration = reach.integrations(broken).stream().findFirst();
+    /// A line about the default receiver, and one with the other receivers that could lose an
+    /// urgent alert without anybody hearing of it.
+    static List<String> of(JoinedFiles files) {
+        var forecast = new AlarmForecast(files);
+        var lines = new ArrayList<String>();
+        Optional<Route> main = forecast.defaultRoute();
+        main.ifPresent(route -> lines.add(forecast.describe(route)));
+        Set<String> unheard = forecast.unheard();
+        main.ifPresent(route -> unheard.remove(route.receiver()));
+        if (!unheard.isEmpty()) {
+            lines.add(
+                    "If one of these receivers loses an urgent alert, nobody will hear of it: %s; %s"
+                            .formatted(
+                                    Problem.names(unheard.stream().map(Quoting::quote)), ADVICE));
+        }
+        return lines;
+    }
+
+    /// The root, or the route of critical alerts if the root discards its alerts.
+    private Optional<Route> defaultRoute() {
+        Route root = routes.tree();
+        return Stream.concat(
+                        Stream.of(root), root.match(Labels.of("severity", "critical")).stream())
+                .filter(route -> !reach.discards(route.receiver()))
+                .findFirst();
+    }
+
+    private String describe(Route route) {
+        Labels lost = routes.example(route).orElse(Labels.of("severity", "warning"));
+        Result result = ifBroken(route.receiver(), lost);
+        String name = result.kind().alarmName();
+        String outcome;
+        if (!isOn(result.kind())) {
+            outcome = "nobody will hear of it, because " + name + " is turned off";
+        } else if (!result.hearing().isEmpty()) {
+            outcome =
+                    name
+                            + " will go to "
+                            + Problem.names(result.hearing().stream().map(Quoting::quote));
+        } else if (result.stopsWatchdog()) {
+            outcome = "Watchdog will stop";
+        } else if (settings.lastResort().isPresent()) {
+            outcome =
+                    "nobody will hear of it, because no other receiver may be woken for its alerts";
+        } else {
+            outcome = "nobody will hear of it; " + ADVICE;
+        }
+        return "If the receiver " + Quoting.quote(route.receiver()) + " breaks, " + outcome;
+    }
+
+    private Set<String> unheard() {
+        var unheard = new TreeSet<String>();
+        for (Route route : routes.routes()) {
+            Optional<Labels> lost = routes.example(route).filter(AlarmLabels::isUrgent);
+            if (lost.isPresent() && !reach.discards(route.receiver())) {
+                Result result = ifBroken(route.receiver(), lost.get());
+                if (isOn(result.kind()) && result.hearing().isEmpty() && !result.stopsWatchdog()) {
+                    unheard.add(route.receiver());
+                }
+            }
+        }
+        return unheard;
+    }
+
+    private boolean isOn(ProblemKind kind) {
+        return settings.allows(kind.alarm().orElseThrow());
+    }
+
+    /// A receiver without integrations breaks when all its steps do.
+    private Result ifBroken(String receiver, Labels lost) {
+        List<Place> places = Audience.places(reach, receiver);
         ProblemKind kind =
-                integration.isPresent() ? ProblemKind.RECEIVER_FAILING : ProblemKind.PAGING_FAILED;
-        Labels subject = Labels.of("receiver", broken);
-        Labels alert =
-                AlarmLabels.of(
-                        kind,
-                        integration
-                                .map(type -> subject.with("integration", type + "[0]"))
-                                .orElse(subject));
-        String name = alert.get(Labels.ALERT_NAME);
-        if (!settings.allows(kind.alarm().orElseThrow())) {
-            return "nobody will hear of it, because " + name + " is turned off";
+                places.isEmpty() ? ProblemKind.PAGING_FAILED : ProblemKind.RECEIVER_FAILING;
+        Labels subject = Labels.of("receiver", receiver);
+        if (!places.isEmpty()) {
+            subject = subject.with("integration", places.getFirst().integration() + "[0]");
         }
-        var steps = new ArrayList<>(List.of(alert));
-        if (settings.alerts()) {
-            steps.add(AlarmLabels.otherSeverity(alert));
+        Problem problem =
+                new Problem(kind, subject, Problem.State.FIRING, "", "")
+                        .losing(Stream.of(lost))
+                        .ownedBy(reach.scopeOf(receiver));
+        var audience =
+                new Audience(
+                        reach, Set.copyOf(places), places.isEmpty() ? Set.of(receiver) : Set.of());
+        var router = new AlarmRouter(routes, audience, settings, teamLabel, WATCHDOGS);
+        List<Labels> alarms = router.choose(problem, AlarmLabels.of(kind, problem.subject()));
+        var hearing = new TreeSet<String>();
+        alarms.forEach(alarm -> hearing.addAll(router.hearing(alarm)));
+        if (hearing.remove(receiver)) {
+            hearing.addAll(reach.others(receiver));
         }
-        settings.lastResort()
-                .ifPresent(_ -> steps.add(AlarmLabels.lastResort(alert, Optional.empty())));
-        Set<String> standIns = integration.isPresent() ? reach.others(broken) : Set.of();
-        return steps.stream()
-                .map(labels ->
-                        Problem.names(
-                                tree.match(labels).stream()
-                                        .map(Route::receiver)
-                                        .flatMap(to ->
-                                                to.equals(broken)
-                                                        ? standIns.stream()
-                                                        : Stream.of(to))
-                                        .filter(to -> !reach.discards(to))
-                                        .map(Quoting::quote)))
-                .filter(names -> !names.isEmpty())
-                .findFirst()
-                .map(names -> name + " will go to " + names)
-                .orElse(
-                        settings.stopWatchdog()
-                                ? "Watchdog will stop"
-                                : "nobody will hear of it; name another receiver in"
-                                        + " problems.last_resort of tocsin.yml");
+        boolean stopsWatchdog =
+                settings.stopWatchdog()
+                        && alarms.stream()
+                                .anyMatch(alarm ->
+                                        AlarmLabels.isLastResort(alarm)
+                                                && !alarm.has(AlarmLabels.TEAM));
+        return new Result(kind, hearing, stopsWatchdog);
     }
 }

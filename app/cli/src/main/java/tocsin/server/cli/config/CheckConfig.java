@@ -184,7 +184,7 @@ public final class CheckConfig implements Callable<Integer> {
         }
         // Scripts may compare the output with amtool's.
         if (spec == null || !spec.root().name().equals("amtool")) {
-            AlarmForecast.of(all).ifPresent(line -> out.print(line + "\n"));
+            AlarmForecast.of(all).forEach(line -> out.print(line + "\n"));
         }
         out.print("\n");
         return true;

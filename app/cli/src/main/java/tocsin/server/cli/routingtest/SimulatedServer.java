@@ -16,6 +16,7 @@ import tocsin.notify.Receiver;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.SilenceAutomation;
+import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
 import tocsin.problem.internal.ProblemSettings;
 import tocsin.promql.internal.AttributedSeries;
@@ -115,17 +116,10 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
                                 .filter(Scopes::enabled)
                                 .map(Scopes::label),
                         UnaryOperator.identity());
-        new ProblemMonitor(
-                        new ProblemMonitor.Parts(
-                                loop,
-                                pipeline,
-                                host,
-                                Peers.alone("test"),
-                                this::accept,
-                                test.externalUrl()),
-                        () -> config,
-                        new PrometheusRegistry())
-                .start();
+        var parts =
+                new ProblemMonitor.Parts(
+                        loop, pipeline, host, Peers.alone("test"), test.externalUrl());
+        new ProblemMonitor(new AlarmOutlet(parts, () -> config), new PrometheusRegistry()).start();
     }
 
     private Receiver simulated(Receiver receiver) {

@@ -123,7 +123,10 @@ final class CheckConfigTest {
             delimiter = '|',
             value = {
                 "''|''|nobody will hear of it; name another",
-                "{matchers: [severity=critical], receiver: pager}|''|will go to \"pager\"",
+                "{matchers: [severity=critical], receiver: pager}|''|nobody will hear of it; name",
+                "{matchers: [team=a], receiver: pager}|labels: {team: a}|will go to \"pager\"",
+                "{matchers: [team=a]}, {matchers: [severity=critical], receiver:"
+                        + " pager}|last_resort: pager|no other receiver may be woken",
                 "''|last_resort: pager|will go to \"pager\"",
                 "''|last_resort: empty, stop_watchdog: true|Watchdog will stop",
                 "''|alerts: false|is turned off"
@@ -137,10 +140,21 @@ final class CheckConfigTest {
                 .doesNotContain("breaks");
     }
 
+    @Test
+    void itNamesTheReceiversWhoseLostPagesNobodyWouldHearOf() throws IOException {
+        String routes = "{matchers: [team=a], receiver: pager}, {receiver: empty}";
+        assertThat(checkProblems(routes, "", "check-config").out())
+                .contains("loses an urgent alert, nobody will hear of it: \"pager\"");
+        assertThat(checkProblems(routes, "last_resort: chat", "check-config").out())
+                .doesNotContain("loses an urgent alert");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
+                "labels: {severity: page}|sets the label severity itself",
+                "labels: {team: a}, alerts: false|have no effect",
                 "last_resort: boss|undefined receiver",
                 "last_resort: empty|but is the last resort",
                 "stop_watchdog: true|needs last_resort",

@@ -105,7 +105,7 @@ final class OverloadMonitor {
                         before == null || before.since().isAfter(now) ? now : before.since(),
                         now);
         active.put(offender, report);
-        alerts.accept(List.of(alert(offender, report)));
+        alerts.acceptAlarm(alert(offender, report));
     }
 
     private boolean isFull(MemoryUse use) {

@@ -1,6 +1,7 @@
 package tocsin.server.member.problems;
 
 import tocsin.loop.EventLoop;
+import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
@@ -50,40 +51,53 @@ public final class ProblemsPart {
             OnCallPart onCall,
             RulesPart rules,
             SourcesPart sources,
-            DetectorAlerts sent,
             TeamStatus teams,
             MemberHealth health) {}
 
     public ProblemsPart(
-            Joined with, AlertSink alerts, MemberSettings settings, Environment environment) {
+            Joined with, AlarmOutlet alarms, MemberSettings settings, Environment environment) {
         this.with = with;
         this.settings = settings;
         this.environment = environment;
-        PipelinePart pipeline = with.pipeline();
-        loop = pipeline.loop();
+        loop = with.pipeline().loop();
         monitor =
                 new ProblemMonitor(
-                        new ProblemMonitor.Parts(
-                                loop,
-                                pipeline.pipeline(),
-                                pipeline.onCallHost(),
-                                pipeline.modes(),
-                                alerts::accept,
-                                settings.externalUrl()),
-                        this::config,
+                        alarms,
                         environment.registry(),
                         new CpuShortage(loop, environment::cpuLimit));
     }
 
+    /// Creates the outlet of alarms, which some components need before this part exists.
+    public static AlarmOutlet outlet(
+            ActiveConfiguration config,
+            PipelinePart pipeline,
+            AlertSink alerts,
+            MemberSettings settings,
+            Environment environment) {
+        return new AlarmOutlet(
+                new ProblemMonitor.Parts(
+                        pipeline.loop(),
+                        pipeline.pipeline(),
+                        pipeline.onCallHost(),
+                        pipeline.modes(),
+                        alerts::accept,
+                        alarms -> environment.outputs().alertmanagers().accept(alarms),
+                        settings.externalUrl()),
+                () -> monitorConfig(config, settings));
+    }
+
     /// In shadow mode, each new alert would be a difference from Alertmanager.
-    private ProblemMonitor.Config config() {
-        Configuration current = with.config().current();
+    private static ProblemMonitor.Config monitorConfig(
+            ActiveConfiguration config, MemberSettings settings) {
+        Configuration current = config.current();
         ProblemSettings problems = current.onCall().problems();
+        boolean hasOwnPipeline = current.own().outgoing().alerting().ownPipeline();
         return new ProblemMonitor.Config(
                 settings.shadowMode() ? problems.releasedOnly() : problems,
                 current.onCall().heartbeats().values(),
-                with.config().teamLabel(),
-                alerts -> RuleAlertSink.labelled(current.own(), alerts));
+                config.teamLabel(),
+                alerts ->
+                        hasOwnPipeline ? RuleAlertSink.labelled(current.own(), alerts) : List.of());
     }
 
     /// Begins to list problems.
@@ -117,6 +131,10 @@ public final class ProblemsPart {
         return monitor.current();
     }
 
+    public void postRefused(String address, String status) {
+        monitor.postRefused(address, status);
+    }
+
     private List<Detector> withAlerts() {
         return List.of(
                 new FailingRules(with.rules(), with.config()),
@@ -125,8 +143,7 @@ public final class ProblemsPart {
                 new LostPeers(with.mesh(), !settings.cluster().peers().isEmpty()),
                 new MachineFaults(with.mesh(), with.health()),
                 new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
-                _ -> loop.ask(with.onCall()::problems).get(),
-                with.sent());
+                _ -> loop.ask(with.onCall()::problems).get());
     }
 
     private List<Detector> advice() {

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
@@ -25,17 +24,17 @@ public final class RuleAlertSink implements AlertSink {
     private final PipelinePart pipeline;
     private final Supplier<TocsinFile.Read> own;
     private final Outputs outputs;
-    private final Predicate<List<Alert>> admit;
+    private final Consumer<Alert> alarms;
     private final RuleAlertQueue queue;
 
     /// @param own the current `tocsin.yml`
-    /// @param admit whether a batch is to be sent
+    /// @param alarms gets the alerts that Tocsin raises about itself
     public RuleAlertSink(
             PipelinePart pipeline,
             Supplier<TocsinFile.Read> own,
             Outputs outputs,
-            Predicate<List<Alert>> admit) {
-        this.admit = admit;
+            Consumer<Alert> alarms) {
+        this.alarms = alarms;
         this.pipeline = pipeline;
         this.own = own;
         this.outputs = outputs;
@@ -47,10 +46,12 @@ public final class RuleAlertSink implements AlertSink {
     }
 
     @Override
+    public void acceptAlarm(Alert alarm) {
+        alarms.accept(alarm);
+    }
+
+    @Override
     public void accept(List<Alert> alerts) {
-        if (!admit.test(alerts)) {
-            return;
-        }
         outputs.alertmanagers().accept(alerts);
         if (own.get().outgoing().alerting().ownPipeline()) {
             hand(labelled(own.get(), alerts));

@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.problem.internal.Problem;
 import tocsin.promql.internal.SourceSeries;
 import tocsin.rules.AlertSink;
 import tocsin.server.sources.SourceReport;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +143,27 @@ final class SilentSourceAlerts {
 
     private void send(Labels source, Alert alert) {
         firing.put(source, alert);
-        sink.accept(List.of(alert));
+        sink.acceptAlarm(alert);
+    }
+
+    /// Resolves the alert of a source that is not back, once `wait` has passed.
+    void retired(Labels source, Duration wait, Instant now) {
+        if (!ending.containsKey(source)) {
+            firing.computeIfPresent(source, (_, alert) -> stoppedWaiting(alert));
+        }
+        ended(source, Duration.ZERO, wait, now);
+    }
+
+    private static Alert stoppedWaiting(Alert alert) {
+        Labels text = alert.annotations();
+        return new Alert(
+                alert.labels(),
+                text.with("summary", Problem.stoppedWaiting(text.get("summary"))),
+                alert.startsAt(),
+                alert.endsAt(),
+                alert.updatedAt(),
+                alert.generatorUrl(),
+                false);
     }
 
     /// Resolves the alert once the source has caught up and `wait` has passed. It is not renewed
@@ -165,7 +185,7 @@ final class SilentSourceAlerts {
             LOG.atInfo()
                     .addKeyValue("sender", SourceReport.nameOf(source))
                     .log("A silent source is back, or was retired");
-            sink.accept(List.of(alert.heardAt(now).endingAt(now)));
+            sink.acceptAlarm(alert.heardAt(now).endingAt(now));
         }
     }
 }

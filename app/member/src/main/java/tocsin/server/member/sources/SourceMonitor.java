@@ -135,7 +135,7 @@ final class SourceMonitor {
                 watched.add(source);
             } else {
                 boolean haveEnded = watched.contains(source) && at.peersAgree().getAsBoolean();
-                alerts.ended(source, Duration.ZERO, haveEnded ? Duration.ZERO : MAX_WAIT, at.now());
+                alerts.retired(source, haveEnded ? Duration.ZERO : MAX_WAIT, at.now());
             }
         }
     }
@@ -252,7 +252,8 @@ final class SourceMonitor {
                 !source.isEmpty()
                         && firing.orElse(activity.heardAt().plus(timeout))
                                 .plus(GONE_AFTER)
-                                .isBefore(at.now());
+                                .isBefore(at.now())
+                        && anotherSourceLives(activity, timeout);
         // Only the member's own pipeline remembers an alert across a restart.
         boolean wasUnreported =
                 firing.isEmpty()
@@ -260,6 +261,11 @@ final class SourceMonitor {
                         && at.config().own().outgoing().alerting().ownPipeline()
                         && activity.wasRunningAfter(last.plus(timeout.multipliedBy(2)));
         return !isGone && !wasUnreported && readers.isRead(source, last, at);
+    }
+
+    private boolean anotherSourceLives(SourceActivity silent, Duration timeout) {
+        Instant overdueAt = silent.heardAt().plus(timeout);
+        return followed.values().stream().anyMatch(other -> other.heardAt().isAfter(overdueAt));
     }
 
     /// Until a sample has been seen to arrive, only the age of the newest one is known.

@@ -114,7 +114,15 @@ public final class StoppedSenders implements Detector {
         var found = new HashMap<Labels, Problem>();
         batches.stream()
                 .filter(batch -> batch.getFirst().last().plus(Problem.MAYBE_INTENDED).isAfter(now))
-                .flatMap(batch -> problem(batch, others, ended, reported).stream())
+                .flatMap(batch ->
+                        problem(batch, others, ended, reported)
+                                .map(each ->
+                                        each.reportedUntil(
+                                                batch.getFirst()
+                                                        .last()
+                                                        .plus(Problem.MAYBE_INTENDED),
+                                                now))
+                                .stream())
                 .forEach(each -> found.putIfAbsent(each.subject(), each));
         previous =
                 batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());

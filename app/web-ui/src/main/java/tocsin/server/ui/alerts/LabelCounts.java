@@ -4,8 +4,8 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Ordering;
 
+import tocsin.alert.internal.Severity;
 import tocsin.labels.Matcher;
-import tocsin.layout.internal.Severity;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package tocsin.server.ui.alerts;
 
 import tocsin.alert.Alert;
+import tocsin.alert.internal.Severity;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Labels;
-import tocsin.layout.internal.Severity;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
 
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package tocsin.server.ui.alerts;
 
+import tocsin.alert.internal.Severity;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.layout.internal.Severity;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
 

@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.nflog.InheritedLog;
 import tocsin.nflog.LogKey;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.routing.Route;
 
 import java.util.List;
@@ -11,20 +12,20 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
-/// Chooses between a tenant's own group and the group that `group_by` alone gives.
+/// Chooses between the group that `group_by` alone gives, and a tenant's or an alarm's own group.
 ///
 /// Another group key would page again, and open a second incident at the provider. So an alert
-/// stays in the group that has notified it until it resolves. Any other gets its tenant's own
-/// group, unless a live member forms no such groups and would notify it a second time. Members
-/// agree, because they decide from replicated state. Confined to the pipeline's loop.
-final class TenantGroups {
+/// stays in the group that has notified it until it resolves. Any other gets its own group. A
+/// tenant's alert does not while a live member forms no such groups, and would notify it a second
+/// time. Members agree, because they decide from replicated state. Confined to the pipeline's loop.
+final class GroupChoice {
     private final DeliveryStore store;
     private final BiFunction<String, String, List<DeliveryTarget>> targets;
     private BooleanSupplier formedByAll = () -> true;
     private InheritedLog inherited = (_, _) -> Optional.empty();
 
     /// @param targets gives those of a group key and a receiver
-    TenantGroups(DeliveryStore store, BiFunction<String, String, List<DeliveryTarget>> targets) {
+    GroupChoice(DeliveryStore store, BiFunction<String, String, List<DeliveryTarget>> targets) {
         this.store = store;
         this.targets = targets;
     }
@@ -49,7 +50,9 @@ final class TenantGroups {
                 }
             }
         }
-        return formedByAll.getAsBoolean() ? possible.getLast() : possible.getFirst();
+        return formedByAll.getAsBoolean() || AlarmLabels.isAlarm(alert.labels())
+                ? possible.getLast()
+                : possible.getFirst();
     }
 
     private boolean hasNotified(LogKey key, Alert alert) {

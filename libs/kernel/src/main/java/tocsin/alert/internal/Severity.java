@@ -1,10 +1,11 @@
-package tocsin.layout.internal;
+package tocsin.alert.internal;
 
 import tocsin.labels.Labels;
 
 import java.util.Locale;
 
-/// The common values of the `severity` label, most severe first. Decides colour and order.
+/// The common values of the `severity` label, most severe first. Decides the colour and order in
+/// messages, and how urgent an alarm may be.
 public enum Severity {
     CRITICAL,
     WARNING,
@@ -31,20 +32,29 @@ public enum Severity {
                     "p1",
                     "sev1" ->
                     CRITICAL;
-            case "warning", "warn", "medium", "minor", "ticket", "p2", "sev2" -> WARNING;
+            case "warning", "warn", "medium", "minor", "ticket", "task", "notify", "p2", "sev2" ->
+                    WARNING;
             case "info",
                     "informational",
                     "notice",
                     "low",
+                    "fyi",
                     "p3",
                     "p4",
+                    "p5",
                     "sev3",
                     "sev4",
+                    "sev5",
                     "none",
                     "debug" ->
                     INFO;
             default -> OTHER;
         };
+    }
+
+    /// Whether an alert may need somebody at once. Only a known low severity rules that out.
+    public boolean isUrgent() {
+        return this == CRITICAL || this == OTHER;
     }
 
     /// The CSS class.
