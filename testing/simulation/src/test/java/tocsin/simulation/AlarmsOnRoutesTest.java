@@ -108,9 +108,18 @@ final class AlarmsOnRoutesTest {
         Map<String, List<Sent>> without = dayOfFailures(shape, "problems: {alerts: false}");
         assertThat(with)
                 .usingRecursiveComparison()
-                .withEqualsForType(
-                        (a, b) -> Duration.between(a, b).abs().toSeconds() < 10, Instant.class)
+                .ignoringFieldsOfTypes(Instant.class)
                 .isEqualTo(without);
+        // Like any notification, an alarm can show that an outage is over before the next retry
+        // would.
+        with.forEach((group, sent) -> {
+            for (int i = 0; i < sent.size(); i++) {
+                Instant usual = without.get(group).get(i).at();
+                assertThat(sent.get(i).at())
+                        .as(group)
+                        .isBetween(usual.minusSeconds(60), usual.plusSeconds(5));
+            }
+        });
     }
 
     /// The notifications with an alert of the user, by integration and group.
