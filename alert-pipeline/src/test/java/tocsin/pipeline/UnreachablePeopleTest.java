@@ -145,7 +145,7 @@ final class UnreachablePeopleTest {
                                         "critical",
                                         "team",
                                         "shop")));
-        assertThat(notice.annotations().get("summary")).endsWith("has failed for Down");
+        assertThat(notice.annotations().get("summary")).endsWith("has failed. Undelivered: Down");
         switch (remedy) {
             case "repair" -> team.failing.remove("ana");
             case "acknowledge" -> team.acknowledge(alert, 3600);

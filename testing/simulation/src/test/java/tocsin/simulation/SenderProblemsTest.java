@@ -88,6 +88,16 @@ final class SenderProblemsTest {
     }
 
     @Test
+    void anotherSenderEndsTheReportOfTheOnlyOneWithoutCallingItBack() {
+        post(1, "{}", WATCHDOG);
+        site.posted.clear();
+        assertThat(site.pass(120)).containsExactly("chat +" + EXPIRED);
+        site.posted.add(WATCHDOG.with("cluster", "us"));
+        assertThat(site.pass(8)).containsExactly("chat -" + EXPIRED);
+        assertThat(site.delivered.get(EXPIRED).annotations().get("summary")).startsWith("Not back");
+    }
+
+    @Test
     void newExternalLabelsAreNoDeathButASecondServerHidesNone() {
         post(1, "{}");
         site.sender = "http://localhost:9090/graph?g0.expr=vector%281%29";

@@ -33,6 +33,9 @@ final class ExpiredWatchdogs implements Detector {
     /// A restart with other external labels is over within this time.
     private static final Duration RESTART = Duration.ofMinutes(15);
 
+    /// The time that an alarm needs before its end, to say that its sender is not back.
+    private static final Duration REWORDING = Duration.ofMinutes(1);
+
     private final ProblemMonitor.Parts parts;
     private final Supplier<ProblemMonitor.Config> config;
 
@@ -41,6 +44,9 @@ final class ExpiredWatchdogs implements Detector {
 
     /// By sender. The store forgets an expired alert while the only sender is still away.
     private Map<Labels, Alert> dead = Map.of();
+
+    /// By sender, when a search last found that no other sender lived.
+    private final Map<Labels, Instant> aloneAt = new HashMap<>();
 
     private List<Labels> labels = List.of();
 
@@ -78,25 +84,33 @@ final class ExpiredWatchdogs implements Detector {
                         .toList();
         lastOfPair.values().removeIf(alert -> !hasDied(alert, all, now));
         dead = lastOfPair;
-        if (dead.isEmpty()) {
-            return List.of();
-        }
+        aloneAt.keySet().retainAll(dead.keySet());
+        return dead.isEmpty() ? List.of() : problems(now);
+    }
+
+    /// A sender may have been retired on purpose, so its report ends, unless no other is left.
+    private List<Problem> problems(Instant now) {
         Instant othersHeardAt = lastHeardOfAnySender();
-        dead.values()
-                .removeIf(alert ->
-                        othersHeardAt.isAfter(alert.endsAt()) && now.isAfter(reportedUntil(alert)));
         var reported =
                 DeadSenders.besides(
                         ProblemKind.WATCHDOG_EXPIRED,
                         parts.pipeline().views(),
                         config.get().teamLabel());
         var found = new ArrayList<Problem>();
-        for (Alert alert : dead.values()) {
-            Problem problem = problem(alert, reported, now);
-            found.add(
-                    othersHeardAt.isAfter(alert.endsAt())
-                            ? problem.reportedUntil(reportedUntil(alert), now)
-                            : problem);
+        for (Alert alert : List.copyOf(dead.values())) {
+            Labels sender = sender(alert);
+            Instant end =
+                    Instants.later(
+                            alert.endsAt().plus(Problem.MAYBE_INTENDED),
+                            aloneAt.getOrDefault(sender, Instant.EPOCH).plus(REWORDING));
+            if (!othersHeardAt.isAfter(alert.endsAt())) {
+                aloneAt.put(sender, now);
+                found.add(problem(alert, reported, now));
+            } else if (now.isBefore(end)) {
+                found.add(problem(alert, reported, now).reportedUntil(end, now));
+            } else {
+                dead.remove(sender);
+            }
         }
         return found;
     }
@@ -104,11 +118,6 @@ final class ExpiredWatchdogs implements Detector {
     /// The labels of every `Watchdog` at the last search.
     List<Labels> labels() {
         return labels;
-    }
-
-    /// A sender may have been retired on purpose, unless no other is left.
-    private static Instant reportedUntil(Alert watchdog) {
-        return watchdog.endsAt().plus(Problem.MAYBE_INTENDED);
     }
 
     /// The alerts of Tocsin's own rules count, because these may have replaced the sender's.

@@ -48,7 +48,7 @@ final class TeamPagingTest {
                     () -> assertThat(owner.get("/api/v2/alerts")).contains("TocsinPagingFailed"));
 
             assertThat(owner.get("/banner"))
-                    .contains("has failed for DiskFull", "reaches no integration");
+                    .contains("has failed. Undelivered: DiskFull", "reaches no integration");
             assertThat(member.user("root").get("/metrics"))
                     .contains(
                             "tocsin_paging_failed_alerts{receiver=\"" + PAGER,

@@ -3,6 +3,7 @@ package tocsin.server.explain.path;
 import static tocsin.duration.DurationText.format;
 
 import tocsin.labels.Labels;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;
 
@@ -53,6 +54,9 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                                                         ? "many"
                                                         : members.size() - 1)
                                                 + " more"));
+        if (AlarmLabels.isAlarm(alert.labels()) && !route.groupBy().of(group).equals(group)) {
+            text.append("; Tocsin's own alarms are always grouped by name too");
+        }
         List<String> missing =
                 route.groupBy().names().stream().filter(name -> !alert.labels().has(name)).toList();
         if (!missing.isEmpty()) {
