@@ -11,6 +11,7 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.outbox.OutboxTerms;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleSettings.Downtime;
 import tocsin.rules.RuleSettings.Operation;
@@ -217,7 +218,7 @@ public final class TocsinFile {
         Duration selfScrape =
                 top.fields("self_scrape").map(TocsinFile::selfScrape).orElse(DEFAULT_SELF_SCRAPE);
         OnCallReader onCall = OnCallReader.ofServer(top, folder);
-        ProblemsSection problems = ProblemsSection.read(top, System.getenv());
+        ProblemsSection problems = ProblemsSection.read(top, ProblemSettings.DEFAULT);
         Outgoing outgoing = outgoing(top, onCall, problems, new AlertingReader(folder).read(top));
         Storages storages = new StoragesReader(folder).read(top);
         Otlp otlp = OtlpReader.read(top);

@@ -2,6 +2,7 @@ package tocsin.problem.internal;
 
 import tocsin.labels.Labels;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +19,14 @@ public record ProblemSettings(
         Labels labels,
         Optional<String> lastResort,
         boolean stopWatchdog) {
-    public static final ProblemSettings DEFAULT =
-            new ProblemSettings(true, Set.of(), Labels.EMPTY, Optional.empty(), false);
+    public static final ProblemSettings DEFAULT = defaults(System.getenv());
+
+    /// The settings without a `tocsin.yml`. The chart passes its namespace in a variable, because
+    /// the members that a rolling upgrade has not replaced yet would refuse a new key in the file.
+    public static ProblemSettings defaults(Map<String, String> environment) {
+        Labels labels = Labels.of("namespace", environment.getOrDefault("TOCSIN_NAMESPACE", ""));
+        return new ProblemSettings(true, Set.of(), labels, Optional.empty(), false);
+    }
 
     /// The same with `alerts: false`.
     public ProblemSettings releasedOnly() {

@@ -10,7 +10,6 @@ import tocsin.yaml.Fields;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -18,18 +17,12 @@ import java.util.function.Consumer;
 ///
 /// @param names reports a last resort that is not among the defined receivers
 public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> names) {
-    /// The chart sets this variable. A key in the file would be refused by the members that a
-    /// rolling upgrade has not replaced yet.
-    private static final String NAMESPACE = "TOCSIN_NAMESPACE";
-
     private static final List<String> RESERVED =
             List.of(Labels.METRIC_NAME, Labels.ALERT_NAME, AlarmLabels.SEVERITY, AlarmLabels.COPY);
 
-    public static ProblemsSection read(Fields top, Map<String, String> environment) {
-        Labels labels = Labels.of("namespace", environment.getOrDefault(NAMESPACE, ""));
-        var defaults = new ProblemSettings(true, Set.of(), labels, Optional.empty(), false);
+    public static ProblemsSection read(Fields top, ProblemSettings defaults) {
         return top.fields("problems")
-                .map(fields -> section(fields, labels))
+                .map(fields -> section(fields, defaults.labels()))
                 .orElse(new ProblemsSection(defaults, _ -> {}));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -26,7 +27,9 @@ final class ProblemsSectionTest {
         Fields top =
                 Fields.of(YamlReader.read("tocsin.yml", file, problems).orElseThrow(), problems);
 
-        var section = ProblemsSection.read(top, Map.of("TOCSIN_NAMESPACE", "monitoring"));
+        var section =
+                ProblemsSection.read(
+                        top, ProblemSettings.defaults(Map.of("TOCSIN_NAMESPACE", "monitoring")));
 
         assertThat(section.settings().labels().toMap()).hasToString(labels);
     }
