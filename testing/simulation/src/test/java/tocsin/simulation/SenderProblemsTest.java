@@ -136,7 +136,10 @@ final class SenderProblemsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Slow", "Watchdog"})
     void aRefusedSenderIsReportedOnceUntilItIsAccepted(String name) {
-        post(1, "{}", Labels.of("alertname", name, "severity", "warning"));
+        post(
+                1,
+                "problems: {last_resort: boss}",
+                Labels.of("alertname", name, "severity", "warning"));
         site.refusesPosts = true;
         assertThat(site.pass(90)).containsExactly("chat +" + REFUSED);
         assertThat(site.delivered.get(REFUSED).annotations().get("summary"))

@@ -98,7 +98,7 @@ public record AlarmRouter(
     }
 
     private boolean hasLastResort() {
-        return LastResort.isIn(routes.tree());
+        return settings.lastResort().isPresent() && LastResort.isIn(routes.tree());
     }
 
     /// The choice for one alarm.
@@ -107,6 +107,7 @@ public record AlarmRouter(
         private final Labels usual;
         private final Set<Route> switches = routes.switches(watchdogs);
         private final AlarmRows rows;
+        private final List<Labels> lostPages;
 
         /// Users have routes and inhibitions for the oldest alarms, so these fire as they always
         /// have. The exception is a critical alarm about a low alert.
@@ -115,6 +116,7 @@ public record AlarmRouter(
         Search(Problem problem, Labels usual) {
             this.problem = problem;
             this.usual = usual;
+            lostPages = problem.lost().stream().filter(AlarmLabels::isUrgent).toList();
             rows = new AlarmRows(routes, problem, awayFromSwitches(usual), settings.labels());
             keepsUsualLabels =
                     problem.kind().alarm().orElseThrow().isReleased()
@@ -191,7 +193,7 @@ public record AlarmRouter(
             if (!rows.isUrgent()) {
                 return pages;
             }
-            return (pages || Severity.of(candidate).isUrgent()) && excludesLostAlerts(route);
+            return (pages || Severity.of(candidate).isUrgent()) && excludesLostPages(route);
         }
 
         private boolean lostAlertsReach(String receiver) {
@@ -200,10 +202,9 @@ public record AlarmRouter(
                     .anyMatch(route -> route.receiver().equals(receiver));
         }
 
-        private boolean excludesLostAlerts(Route route) {
-            return !problem.lost().isEmpty()
-                    && problem.lost().stream()
-                            .filter(AlarmLabels::isUrgent)
+        private boolean excludesLostPages(Route route) {
+            return !lostPages.isEmpty()
+                    && lostPages.stream()
                             .allMatch(alert -> routes.excluding(alert).contains(route));
         }
 
@@ -234,7 +235,8 @@ public record AlarmRouter(
                 return problem.subject().get("receiver").equals(routes.tree().receiver())
                         && !audience.pages(receiver);
             }
-            if (!problem.lost().isEmpty() || problem.subject().has("receiver")) {
+            // A very large outbox entry does not name its alerts.
+            if (!lostPages.isEmpty() || problem.subject().has("receiver")) {
                 return true;
             }
             return found.isEmpty()

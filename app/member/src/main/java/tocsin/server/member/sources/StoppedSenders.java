@@ -112,18 +112,14 @@ public final class StoppedSenders implements Detector {
                                         config.teamLabel()))
                         .get();
         var found = new HashMap<Labels, Problem>();
-        batches.stream()
-                .filter(batch -> batch.getFirst().last().plus(Problem.MAYBE_INTENDED).isAfter(now))
-                .flatMap(batch ->
-                        problem(batch, others, ended, reported)
-                                .map(each ->
-                                        each.reportedUntil(
-                                                batch.getFirst()
-                                                        .last()
-                                                        .plus(Problem.MAYBE_INTENDED),
-                                                now))
-                                .stream())
-                .forEach(each -> found.putIfAbsent(each.subject(), each));
+        for (List<Target> batch : batches) {
+            Instant end = batch.getFirst().last().plus(Problem.MAYBE_INTENDED);
+            if (end.isAfter(now)) {
+                problem(batch, others, ended, reported)
+                        .ifPresent(each ->
+                                found.putIfAbsent(each.subject(), each.reportedUntil(end, now)));
+            }
+        }
         previous =
                 batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
         return List.copyOf(found.values());
