@@ -197,6 +197,9 @@ spec:
           env:
             - name: POD_IP
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            # The default of problems.labels, so that routes by namespace take Tocsin's alarms.
+            - name: TOCSIN_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
           ports:
             - {name: http, containerPort: 9093}
             - {name: mesh-tcp, containerPort: 9094, protocol: TCP}

@@ -10,7 +10,7 @@
 {{- $entries := list (list "javaOptions" .Values.javaOptions "TOCSIN_JAVA_OPTS") }}
 {{- range .Values.extraEnv }}{{ $entries = append $entries (list (print "extraEnv." .name) .value .name) }}{{ end }}
 {{- range list "extraArgs" "externalUrl" "routePrefix" "corsOrigin" }}{{ $entries = append $entries (list . (get $.Values .) "") }}{{ end }}
-{{- $defined := list "$(POD_IP)" }}
+{{- $defined := list "$(POD_IP)" "$(TOCSIN_NAMESPACE)" }}
 {{- range $entry := $entries }}
   {{- range regexFindAll `\$(\{\w+}|\(\w+\)|[A-Z][A-Z_]+\b)` (index $entry 1 | toJson | replace "$$" "") -1 }}
     {{- /* The chart cannot list the variables of extraEnvFrom or of Services. */}}

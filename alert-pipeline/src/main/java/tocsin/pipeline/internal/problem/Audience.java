@@ -21,11 +21,15 @@ public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
     private static final Pattern PAGER_NAME =
             Pattern.compile("(?i)page|paging|on.?call|sms|phone|opsgenie");
 
-    /// Whether a receiver, one of its steps or its fallback has an integration that works.
+    /// Whether a receiver or one of its steps has an integration that works. A fallback does not
+    /// count, because it would get an alarm only after the broken receiver has failed with it.
     boolean works(String receiver) {
-        return !exhausted.contains(receiver)
-                && (hasWorkingIntegration(receiver)
-                        || reach.others(receiver).stream().anyMatch(this::hasWorkingIntegration));
+        if (exhausted.contains(receiver)) {
+            return false;
+        }
+        return hasWorkingIntegration(receiver)
+                || (!reach.steps(receiver).isEmpty()
+                        && reach.others(receiver).stream().anyMatch(this::hasWorkingIntegration));
     }
 
     private boolean hasWorkingIntegration(String receiver) {

@@ -111,10 +111,6 @@ class ChartTest {
                         .map(word -> word.replace("$(POD_IP)", "10.0.0.7"))
                         .toArray(String[]::new);
         assertThat(CommandLineReader.read(line)).isInstanceOf(Request.Serve.class);
-        assertThat(member.getEnv())
-                .filteredOn(variable -> variable.getName().equals("TOCSIN_NAMESPACE"))
-                .map(variable -> variable.getValueFrom().getFieldRef().getFieldPath())
-                .containsExactly("metadata.namespace");
     }
 
     static PodTemplateSpec pods(List<Object> objects) {
@@ -161,6 +157,15 @@ class ChartTest {
     void aMisspelledFieldIsAnError() {
         assertThatThrownBy(() -> objects("{kind: Service, spec: {clusterIp: None}}"))
                 .hasMessageContaining("clusterIp");
+    }
+
+    @Test
+    void alarmsGetTheNamespaceWithoutAKeyThatOlderMembersRefuse() {
+        assertThat(member(objects(rendered())).getEnv())
+                .filteredOn(variable -> variable.getName().equals("TOCSIN_NAMESPACE"))
+                .map(variable -> variable.getValueFrom().getFieldRef().getFieldPath())
+                .containsExactly("metadata.namespace");
+        assertThat(rendered()).doesNotContain("problems:");
     }
 
     @Test

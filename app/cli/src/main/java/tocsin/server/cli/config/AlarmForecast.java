@@ -139,8 +139,15 @@ final class AlarmForecast {
         List<Labels> alarms = router.choose(problem, AlarmLabels.of(kind, problem.subject()));
         var hearing = new TreeSet<String>();
         alarms.forEach(alarm -> hearing.addAll(router.hearing(alarm)));
-        if (hearing.remove(receiver)) {
-            hearing.addAll(reach.others(receiver));
+        hearing.remove(receiver);
+        boolean takesBrokenReceiver =
+                alarms.stream()
+                        .flatMap(alarm -> routes.tree().match(alarm).stream())
+                        .anyMatch(route -> route.receiver().equals(receiver));
+        if (takesBrokenReceiver && !places.isEmpty()) {
+            reach.others(receiver).stream()
+                    .filter(other -> !reach.discards(other))
+                    .forEach(hearing::add);
         }
         boolean stopsWatchdog =
                 settings.stopWatchdog()
