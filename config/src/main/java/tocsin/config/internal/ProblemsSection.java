@@ -26,7 +26,7 @@ public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> na
                 .orElse(new ProblemsSection(defaults, _ -> {}));
     }
 
-    private static Labels labels(Fields fields) {
+    private static Labels labels(Fields fields, Labels defaults) {
         Map<String, String> labels = fields.textMap("labels");
         for (String name : labels.keySet()) {
             if (RESERVED.contains(name)) {
@@ -35,7 +35,7 @@ public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> na
                 fields.problem("labels", Quoting.quote(name) + " is not a valid label name");
             }
         }
-        return Labels.of(labels);
+        return fields.has("labels") ? Labels.of(labels) : defaults;
     }
 
     private static ProblemsSection section(Fields fields, Labels defaultLabels) {
@@ -43,7 +43,7 @@ public record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> na
                 new ProblemSettings(
                         fields.bool("alerts").orElse(true),
                         Set.copyOf(fields.texts("disable")),
-                        fields.has("labels") ? labels(fields) : defaultLabels,
+                        labels(fields, defaultLabels),
                         fields.text("last_resort"),
                         fields.bool("stop_watchdog").orElse(false));
         List<String> known = ProblemKind.alarms().map(ProblemKind.Alarm::name).sorted().toList();

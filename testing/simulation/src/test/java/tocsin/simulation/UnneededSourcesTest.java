@@ -64,11 +64,13 @@ final class UnneededSourcesTest {
     void oneOfSeveralIsGivenUpWithinAnHourUnlessItIsExpected() {
         String own = "evaluation: {per_source: [{file: rules.yml, labels: [cluster], %s}]}";
         try (var site = afterTrial(own.replace("%s", ""), DOWN)) {
+            site.scrape("us", "up");
             assertThat(site.pass(60)).containsExactly(FIRES, ENDS);
             site.downtime(1);
             assertThat(site.pass(10)).isEmpty();
         }
         try (var site = afterTrial(own.replace("%s", "expect: [{cluster: eu}]"), DOWN)) {
+            site.scrape("us", "up");
             assertThat(site.pass(70)).containsExactly(FIRES);
         }
     }

@@ -25,6 +25,8 @@ import tocsin.server.release.DataFixture.Form;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,10 +94,13 @@ final class ReleasedLastValidTest {
                             .containsExactlyInAnyOrder(
                                     entry("alertname", new TextNode("TocsinConfigInvalid")),
                                     entry("severity", new TextNode("critical"))));
+            String group =
+                    URLEncoder.encode(
+                            "{}:{alertname=\"TocsinConfigInvalid\"}", StandardCharsets.UTF_8);
             assertThat(
                             api.send(
                                     "POST",
-                                    "/api/tocsin/v1/template/render?group=%7B%7D:%7B%7D",
+                                    "/api/tocsin/v1/template/render?group=" + group,
                                     "{{ template 'site' }}"))
                     .isEqualTo("Zürich");
         }
