@@ -38,7 +38,7 @@ public record AlarmRouter(
         HEARD,
         /// To an empty receiver, by a route that was written for it.
         DROPPED,
-        /// To a dead man's switch, or to somebody whom the lost alerts would not have woken.
+        /// To a dead man's switch, or to a pager that the lost alerts would not have reached.
         HARMFUL,
         UNHEARD
     }

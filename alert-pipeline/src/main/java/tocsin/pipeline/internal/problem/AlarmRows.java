@@ -26,9 +26,9 @@ record AlarmRows(RouteFacts routes, Problem problem, Labels usual, Labels config
     /// The label sets of lost alerts that are tried.
     private static final int MAX_LOST = 5;
 
-    /// Whether the problem may wake somebody. A dead sender, a failing rule and a sick member have
-    /// no lost alert, and may. An alert without a route is often meant to have none, so only a
-    /// severity that is known to be critical counts there.
+    /// Whether the problem may page. A dead sender, a failing rule and a sick member have no lost
+    /// alert, and may. An alert without a route is often meant to have none, so only a severity
+    /// that is known to be critical counts there.
     boolean isUrgent() {
         return switch (problem.kind()) {
             case RELOAD_FAILED, CONFIG_INVALID, OVERLOADED -> false;

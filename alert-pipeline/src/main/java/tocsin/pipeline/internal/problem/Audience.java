@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Which receivers would deliver an alarm now, and which would wake somebody with it.
+/// Which receivers would deliver an alarm now, and which of them page.
 ///
 /// @param broken the integrations that are known to fail
 /// @param exhausted the receivers whose steps and fallbacks have all failed

@@ -181,7 +181,7 @@ final class FailingReceivers implements Detector {
                                 && !SHIPPED.contains(alert.name()));
     }
 
-    /// Somebody who has silenced all lost alerts knows of them, so no alarm starts then.
+    /// No alarm starts while all lost alerts are silenced, because the user knows of them.
     ///
     /// @param isCovered whether `TocsinPagingFailed` reports the receiver
     private Problem problem(Place place, List<Failure> failures, boolean isCovered, Instant now) {

@@ -120,7 +120,7 @@ final class ProblemAlerts {
     }
 
     /// The choice changes as lost alerts come and go. Another label set is worth a notification if
-    /// it reaches somebody new, or somebody who has only had a less urgent one.
+    /// it reaches a new receiver, or a receiver that has only had a less urgent one.
     private boolean isNews(Labels chosen, Set<Labels> firing) {
         if (firing.isEmpty() || AlarmLabels.isLastResort(chosen)) {
             return true;

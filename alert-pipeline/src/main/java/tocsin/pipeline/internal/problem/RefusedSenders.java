@@ -27,7 +27,7 @@ final class RefusedSenders implements Detector {
     /// Prometheus posts every minute or two. A longer time without a refusal ends the problem.
     private static final Duration MAX_GAP = Duration.ofMinutes(5);
 
-    /// Fewer refusals, or refusals within a shorter time, are somebody's experiment.
+    /// Fewer refusals, or refusals within a shorter time, come from a manual test.
     private static final int MIN_REFUSALS = 3;
 
     private static final Duration MIN_DURATION = Duration.ofMinutes(1);

@@ -52,7 +52,7 @@ public enum Severity {
         };
     }
 
-    /// Whether an alert may need somebody at once. Only a known low severity rules that out.
+    /// Whether an alert may need an immediate response. Only a known low severity rules that out.
     public boolean isUrgent() {
         return this == CRITICAL || this == OTHER;
     }
