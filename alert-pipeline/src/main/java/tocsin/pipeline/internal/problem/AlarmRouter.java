@@ -93,7 +93,7 @@ public record AlarmRouter(
     /// A webhook that gets a copy of every alert is usually read by nobody.
     private boolean isLogger(Route route) {
         return route.continues()
-                && routes.isCatchAll(route)
+                && routes.catchAlls().contains(route)
                 && audience.hasOnlyWebhooks(route.receiver());
     }
 

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Keeps the alarms of problems firing, with the labels that [AlarmRouter] has chosen. Confined to
 /// the pipeline's loop.
@@ -67,14 +69,12 @@ final class ProblemAlerts {
 
     /// The alarm of a problem, if any member has raised it.
     Optional<Alert> firing(Problem problem) {
-        return firingAnywhere(problem).stream().findFirst();
+        return routedAs(problem).flatMap(usual -> firing(problem, usual, router.get()).findFirst());
     }
 
-    private List<Alert> firingAnywhere(Problem problem) {
-        return routedAs(problem).stream()
-                .flatMap(usual -> router.get().possible(problem, usual).stream())
-                .flatMap(labels -> outlet.firing(problem.kind(), labels).stream())
-                .toList();
+    private Stream<Alert> firing(Problem problem, Labels usual, AlarmRouter current) {
+        return current.possible(problem, usual).stream()
+                .flatMap(labels -> outlet.firing(problem.kind(), labels).stream());
     }
 
     /// Keeps the alarms of exactly these problems firing.
@@ -82,8 +82,9 @@ final class ProblemAlerts {
         var next = new TreeMap<Labels, Raised>();
         for (ListedProblem listed : problems) {
             Problem problem = listed.problem();
-            Raised alarm = raised.getOrDefault(usualLabels(problem), new Raised(problem.kind()));
-            if (next.putIfAbsent(usualLabels(problem), alarm) == null) {
+            Labels key = usualLabels(problem);
+            Raised alarm = raised.getOrDefault(key, new Raised(problem.kind()));
+            if (next.putIfAbsent(key, alarm) == null) {
                 routedAs(problem).ifPresent(usual -> raise(problem, usual, alarm));
                 forwardIfDue(listed, alarm);
             }
@@ -97,18 +98,19 @@ final class ProblemAlerts {
     }
 
     private void raise(Problem problem, Labels usual, Raised alarm) {
-        Set<Labels> wanted = new HashSet<>(alarm.wordings.keySet());
-        firingAnywhere(problem).forEach(found -> wanted.add(found.labels()));
+        AlarmRouter current = router.get();
+        var wanted = new TreeSet<>(alarm.wordings.keySet());
+        firing(problem, usual, current).forEach(found -> wanted.add(found.labels()));
         Set<Labels> firing = Set.copyOf(wanted);
-        for (Labels chosen : router.get().choose(problem, usual)) {
-            if (isNews(chosen, firing)) {
+        for (Labels chosen : current.choose(problem, usual)) {
+            if (isNews(chosen, firing, current)) {
                 wanted.add(chosen);
             }
         }
         if (origin(problem.kind()) == Origin.DETECTOR) {
             wanted.remove(usual);
         }
-        for (Labels labels : wanted.stream().sorted().toList()) {
+        for (Labels labels : wanted) {
             Labels own = annotations(problem, labels);
             boolean isUnchanged = own.equals(alarm.wordings.put(labels, own));
             Optional<Alert> stored = outlet.firing(problem.kind(), labels);
@@ -121,14 +123,14 @@ final class ProblemAlerts {
 
     /// The choice changes as lost alerts come and go. Another label set is worth a notification if
     /// it reaches a new receiver, or a receiver that has only had a less urgent one.
-    private boolean isNews(Labels chosen, Set<Labels> firing) {
+    private static boolean isNews(Labels chosen, Set<Labels> firing, AlarmRouter router) {
         if (firing.isEmpty() || AlarmLabels.isLastResort(chosen)) {
             return true;
         }
-        var unaware = new HashSet<>(router.get().hearing(chosen));
+        var unaware = new HashSet<>(router.hearing(chosen));
         firing.stream()
                 .filter(labels -> Severity.of(labels).isUrgent() || !Severity.of(chosen).isUrgent())
-                .forEach(labels -> unaware.removeAll(router.get().hearing(labels)));
+                .forEach(labels -> unaware.removeAll(router.hearing(labels)));
         return !unaware.isEmpty();
     }
 

@@ -9,6 +9,7 @@ import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ public final class RouteFacts {
     private final Map<Route, List<Matcher>> paths = new LinkedHashMap<>();
 
     private final Map<String, List<Route>> byReceiver = new HashMap<>();
+    private final Set<Route> catchAlls = new HashSet<>();
     private final Set<Route> branches = new HashSet<>();
     private final List<Route> belowNegation = new ArrayList<>();
     private final Set<String> matchedLabels = new HashSet<>();
@@ -47,6 +49,9 @@ public final class RouteFacts {
         List<Matcher> path = Stream.concat(above.stream(), route.matchers().stream()).toList();
         paths.put(route, path);
         byReceiver.computeIfAbsent(route.receiver(), _ -> new ArrayList<>()).add(route);
+        if (path.stream().allMatch(RouteFacts::matchesAll)) {
+            catchAlls.add(route);
+        }
         if (path.stream().anyMatch(RouteFacts::isNegation)) {
             belowNegation.add(route);
         }
@@ -112,9 +117,9 @@ public final class RouteFacts {
         return AlarmLabels.names(path(route), label);
     }
 
-    /// Whether a route takes every alert that gets as far. The root does.
-    boolean isCatchAll(Route route) {
-        return path(route).stream().allMatch(RouteFacts::matchesAll);
+    /// The routes that take every alert that gets as far. The root is one.
+    Set<Route> catchAlls() {
+        return Collections.unmodifiableSet(catchAlls);
     }
 
     private static boolean matchesAll(Matcher matcher) {
@@ -127,7 +132,7 @@ public final class RouteFacts {
     /// Whether the author chose the receiver for the alerts that end at a route. An alert only
     /// falls through to a catch-all, or to a parent that inherits its receiver.
     boolean singlesOut(Route route) {
-        return !isCatchAll(route) && !branches.contains(route);
+        return !catchAlls.contains(route) && !branches.contains(route);
     }
 
     /// The routes that would take an alert, if their negative matchers did not leave it out.

@@ -37,9 +37,8 @@ record UnroutedAlerts(AlertPipeline pipeline, OnCallHost host, Supplier<RouteFac
         Reach reach = host.reach();
         RouteFacts facts = routes.get();
         Set<Route> sinks =
-                facts.routes().stream()
-                        .filter(route ->
-                                facts.isCatchAll(route) && reach.discards(route.receiver()))
+                facts.catchAlls().stream()
+                        .filter(route -> reach.discards(route.receiver()))
                         .collect(Collectors.toSet());
         if (sinks.isEmpty() || reach.working().isEmpty()) {
             return List.of();
