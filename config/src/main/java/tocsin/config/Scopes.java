@@ -77,4 +77,9 @@ public record Scopes(
         Team listed = teams.get(team);
         return listed == null ? limits : listed.limits();
     }
+
+    /// The label that names a team. Empty unless scopes are enabled.
+    public Optional<String> teamLabel() {
+        return enabled() ? Optional.of(label()) : Optional.empty();
+    }
 }

@@ -1,6 +1,5 @@
 package tocsin.server.files;
 
-import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
@@ -64,7 +63,7 @@ public record JoinedFiles(
                 LastResort.addTo(
                         files.routing().withFragments(added.fragments(), own.scopes()).pipeline(),
                         onCall.problems(),
-                        Optional.of(own.scopes()).filter(Scopes::enabled).map(Scopes::label));
+                        own.scopes().teamLabel());
         return new JoinedFiles(
                 files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
     }

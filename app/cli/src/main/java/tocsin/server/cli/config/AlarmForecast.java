@@ -1,6 +1,5 @@
 package tocsin.server.cli.config;
 
-import tocsin.config.Scopes;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 import tocsin.oncall.internal.Reach;
@@ -47,8 +46,7 @@ final class AlarmForecast {
         routes = new RouteFacts(config.route());
         reach = ConfiguredReach.offline(config.receivers(), config.outbox(), files.onCall());
         settings = files.onCall().problems();
-        teamLabel =
-                Optional.of(files.settings().scopes()).filter(Scopes::enabled).map(Scopes::label);
+        teamLabel = files.settings().scopes().teamLabel();
     }
 
     /// A line about the default receiver, and one with the other receivers that could lose an

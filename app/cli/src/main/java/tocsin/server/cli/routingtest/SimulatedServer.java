@@ -112,9 +112,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
                 new ProblemMonitor.Config(
                         scenario.problemAlerts() ? settings : settings.releasedOnly(),
                         files.onCall().heartbeats().values(),
-                        Optional.of(files.settings().scopes())
-                                .filter(Scopes::enabled)
-                                .map(Scopes::label),
+                        files.settings().scopes().teamLabel(),
                         UnaryOperator.identity());
         var parts =
                 new ProblemMonitor.Parts(

@@ -126,7 +126,7 @@ public final class ActiveConfiguration {
 
     /// The label that tells teams apart, if there are any.
     public Optional<String> teamLabel() {
-        return Optional.of(scopes()).filter(Scopes::enabled).map(Scopes::label);
+        return scopes().teamLabel();
     }
 
     /// The live groups of the server's own files.
