@@ -12,9 +12,6 @@ import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.ShiftOverride;
 import tocsin.outbox.OutboxTerms;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
@@ -26,6 +23,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RulesPart;
+import tocsin.server.member.samples.QueryPart;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
@@ -54,7 +52,7 @@ import java.util.stream.Stream;
 public record MemberReplayFactory(
         ActiveConfiguration config,
         ConfigReader reader,
-        Engine.Limits limits,
+        QueryPart queries,
         Supplier<ReplayStorages> storages,
         ExplainSource all,
         UnaryOperator<List<Alert>> relabel,
@@ -90,14 +88,6 @@ public record MemberReplayFactory(
                 rosters.withCalendars(submitted.map(SubmittedRouting::onCall).orElse(now.onCall()));
         OutboxTerms terms = onCall.addTeamPolicies(config.serverRouting().pipeline().outbox());
         PipelineConfig routes = submitted.map(read -> read.pipeline().with(terms)).orElse(runs);
-        var options =
-                new EngineOptions(
-                        ParserOptions.SERVER,
-                        EngineOptions.SERVER.lookback(),
-                        settings::interval,
-                        false,
-                        false,
-                        false);
         var recording =
                 new Recording(
                         recorded.history(),
@@ -113,8 +103,8 @@ public record MemberReplayFactory(
                         range.from(),
                         range.to(),
                         range.night(),
-                        options,
-                        limits,
+                        queries.options(),
+                        queries.limits(),
                         System::nanoTime);
         return new ReplayRequest(
                 input,

@@ -365,6 +365,7 @@ public final class StoragesPart {
                     own.get().storages(),
                     name -> onDisk.getOrDefault(name, store.store()),
                     network,
+                    queries.language(),
                     memory.pool(MemoryUse.QUERIES));
         } finally {
             loading.unlock();

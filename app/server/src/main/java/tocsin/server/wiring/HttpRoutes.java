@@ -190,7 +190,7 @@ record HttpRoutes(
                 new MemberReplayFactory(
                         member.config(),
                         reader,
-                        storages.queries().limits(),
+                        storages.queries(),
                         storages::forReplay,
                         recorded(),
                         alerts -> RuleAlertSink.labelled(member.config().own(), alerts),

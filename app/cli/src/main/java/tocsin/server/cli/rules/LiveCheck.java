@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 import tocsin.promql.eval.Engine;
+import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
@@ -162,6 +163,7 @@ final class LiveCheck {
                         ReplayStorages.server(
                                         server.asStorage(),
                                         server.network(),
+                                        ParserOptions.SERVER,
                                         Engine.Limits.SERVER.evaluations())
                                 .in(language)
                                 .expressionsOf(group),

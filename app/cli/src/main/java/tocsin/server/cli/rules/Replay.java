@@ -20,7 +20,6 @@ import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
@@ -286,14 +285,8 @@ public final class Replay implements Callable<Integer> {
         if (!Files.isDirectory(data) && (isGiven("--data") || changed.groups().isEmpty())) {
             throw new CommandException("cannot read " + data + ": no such directory");
         }
-        var options =
-                new EngineOptions(
-                        ParserOptions.SERVER,
-                        EngineOptions.SERVER.lookback(),
-                        changed.settings()::interval,
-                        false,
-                        false,
-                        false);
+        EngineOptions options =
+                Features.promql(globals.features()).engineOptions(changed.settings()::interval);
         Engine.Limits limits = Engine.Limits.SERVER;
         try {
             return new ReplayRun.Input(
@@ -301,6 +294,7 @@ public final class Replay implements Callable<Integer> {
                                     storages,
                                     name -> onDisk(storages, name),
                                     network,
+                                    options.parser(),
                                     limits.evaluations())
                             .open(
                                     Stream.concat(
@@ -356,7 +350,9 @@ public final class Replay implements Callable<Integer> {
                 RuleFiles.read(
                         patterns,
                         new StorageSyntax(
-                                RuleSyntax.of(ParserOptions.SERVER), storages(own), false),
+                                RuleSyntax.of(Features.parser(globals.features())),
+                                storages(own),
+                                false),
                         problems);
         if (!problems.isEmpty()) {
             throw new CommandException(problems.report().strip());

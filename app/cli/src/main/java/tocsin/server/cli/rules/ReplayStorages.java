@@ -39,6 +39,7 @@ public record ReplayStorages(
         Storages storages,
         Function<String, SeriesSource> onDisk,
         Network network,
+        ParserOptions syntax,
         MemoryPool memory) {
     /// The storage of each of `groups`.
     ///
@@ -90,7 +91,8 @@ public record ReplayStorages(
                 .orElseGet(() -> onDisk.apply(name));
     }
 
-    static RemoteExpressions server(Source.Query query, Network network, MemoryPool memory) {
+    static RemoteExpressions server(
+            Source.Query query, Network network, ParserOptions syntax, MemoryPool memory) {
         var settings =
                 new QuerySettings(
                         query.urls(),
@@ -99,12 +101,12 @@ public record ReplayStorages(
         return new RemoteExpressions(
                 settings,
                 new ReplayTransport(new HttpSender(query.http(), network, memory)),
-                ParserOptions.SERVER,
+                syntax,
                 memory);
     }
 
     private SeriesSource query(Source.Query query, Key key) {
-        RemoteExpressions server = server(query, network, memory);
+        RemoteExpressions server = server(query, network, syntax, memory);
         if (key.opaque().isPresent()) {
             return (key.tenant().isPresent() ? server.withTenants() : server)
                     .in(query.language())

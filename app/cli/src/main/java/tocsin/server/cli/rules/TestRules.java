@@ -159,14 +159,8 @@ public final class TestRules implements Callable<Integer> {
 
     private RuleTestRun.Surroundings surroundings(
             TestedConfig config, int index, Duration subqueryStep) {
-        var options =
-                new EngineOptions(
-                        Features.parser(globals.features()),
-                        EngineOptions.SERVER.lookback(),
-                        () -> subqueryStep,
-                        Features.delayedNameRemoval(globals.features()),
-                        false,
-                        false);
+        EngineOptions options =
+                Features.promql(globals.features()).engineOptions(() -> subqueryStep);
         return new RuleTestRun.Surroundings(
                 options, RuleTemplates::new, (_, loop) -> config.open(index, loop));
     }

@@ -86,6 +86,24 @@ class ReplayComparisonTest {
                         "  person ana: 2 notifications, 2 at night");
     }
 
+    @Test
+    void followsThePromqlFeaturesThatItIsGiven() throws IOException {
+        write("a.yml", RULES.formatted("Sorted", "\"sort_by_label(minute() > 30, 'a')\""));
+
+        CliRun run =
+                CliRun.of(
+                        "replay",
+                        "--enable-feature=promql-experimental-functions",
+                        "--data=" + Files.createDirectory(folder.resolve("data")),
+                        "--from=2026-01-05T03:25:00Z",
+                        "--to=2026-01-05T04:25:00Z",
+                        "--rules=" + folder.resolve("a.yml"),
+                        "--strict");
+
+        assertThat(run.err()).doesNotContain("sort_by_label");
+        assertThat(run.out()).contains("Sorted").doesNotContain("sort_by_label");
+    }
+
     private void write(String name, String text) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
         Files.writeString(folder.resolve(name), text);

@@ -2,6 +2,7 @@ package tocsin.server.member.environment;
 
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.server.files.PromqlFlags;
 import tocsin.storage.ha.HaSettings;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.replication.ReplicationSettings;
@@ -72,13 +73,14 @@ public record MemberSettings(
             features = Set.copyOf(features);
         }
 
+        /// The flags that decide what an expression means.
+        public PromqlFlags promql() {
+            return new PromqlFlags(lookback, features);
+        }
+
         /// The parser features that are enabled.
         public ParserOptions syntax() {
-            return new ParserOptions(
-                    features.contains("promql-experimental-functions"),
-                    true,
-                    true,
-                    features.contains("promql-binop-fill-modifiers"));
+            return promql().syntax();
         }
     }
 }

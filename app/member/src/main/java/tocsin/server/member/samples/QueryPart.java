@@ -13,7 +13,6 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// Creates query engines with the features and limits set by flags.
@@ -35,15 +34,7 @@ public final class QueryPart {
         MemoryBudget memory = environment.memory();
         syntax = query.syntax();
         metrics = new EngineMetrics(environment.registry());
-        Set<String> features = query.features();
-        settings =
-                new EngineOptions(
-                        syntax,
-                        query.lookback(),
-                        () -> own.get().evaluation().interval(),
-                        features.contains("promql-delayed-name-removal"),
-                        features.contains("use-start-timestamps"),
-                        features.contains("type-and-unit-labels"));
+        settings = query.promql().engineOptions(() -> own.get().evaluation().interval());
         limits =
                 new Engine.Limits(
                                 query.maxSeries(),
@@ -77,6 +68,11 @@ public final class QueryPart {
     /// Parses an expression, or throws [IllegalArgumentException].
     public Expr parse(String text) {
         return Parser.parse(text, syntax);
+    }
+
+    /// How the member evaluates expressions.
+    public EngineOptions options() {
+        return settings;
     }
 
     /// The limits of ad-hoc queries and replays.
