@@ -12,12 +12,15 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -189,9 +192,8 @@ class ArchitectureTest {
         assertThat(used).containsExactlyInAnyOrder(entries.split(" "));
     }
 
-    /// A released class cannot delegate to an `internal` one that uses the types of its package:
-    /// that would be a cycle. So whoever holds such a class unwraps it once, and passes the result
-    /// on.
+    /// A released class cannot expose an `internal` type. So whoever needs what is behind such a
+    /// class unwraps it once, and passes the result on.
     @Test
     void eachReleasedFacadeIsUnwrappedOnlyWhereItIsMet() {
         var callers = new TreeSet<String>();
@@ -215,9 +217,40 @@ class ArchitectureTest {
                         "ObservedNotifier.unwrap");
     }
 
+    /// A package and its own `internal` are one slice if they use each other, as when a released
+    /// class delegates. A cycle through any third package is still found.
+    private static final class ByPackage implements SliceAssignment {
+        private final Set<List<String>> uses = new HashSet<>();
+
+        ByPackage() {
+            for (JavaClass type : CLASSES) {
+                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                    uses.add(
+                            List.of(
+                                    type.getPackageName(),
+                                    dependency.getTargetClass().getPackageName()));
+                }
+            }
+        }
+
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String own = type.getPackageName();
+            String parent = AllowedDependencies.withoutInternal(own);
+            boolean isMutual =
+                    uses.contains(List.of(own, parent)) && uses.contains(List.of(parent, own));
+            return SliceIdentifier.of(isMutual ? parent : own);
+        }
+
+        @Override
+        public String getDescription() {
+            return "packages, each with its own internal package";
+        }
+    }
+
     @Test
     void packagesHaveNoCycles() {
-        slices().matching("tocsin.(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
