@@ -59,6 +59,7 @@ import tocsin.outbox.Pauses;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.DeferredSchema;
 import tocsin.pipeline.internal.late.LateAlerts;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -718,6 +719,11 @@ public final class AlertPipeline {
         public void use(OnCallConfig newOnCall) {
             onCall = newOnCall;
             rosters.use(onCall.schedules());
+        }
+
+        @Override
+        public void use(ProblemSettings problems) {
+            lostRouting.use(problems);
         }
 
         @Override

@@ -11,6 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.routing.Route;
 
 import java.util.HashSet;
@@ -26,6 +27,7 @@ final class LostRouting {
 
     private final Counter lost;
     private Optional<Routing> current = Optional.empty();
+    private ProblemSettings problems = ProblemSettings.DEFAULT;
     private volatile List<DeadEnd> deadEnds = List.of();
 
     /// @param working the routes' receivers that reach an integration
@@ -57,11 +59,16 @@ final class LostRouting {
                 .register(registry);
     }
 
+    /// Sets the last resort that the next change is checked for.
+    void use(ProblemSettings settings) {
+        problems = settings;
+    }
+
     /// Starts to report. The changes before this only assemble the first configuration.
     void begin(Route tree, Reach reach) {
         current = Optional.of(Routing.of(tree, reach));
         var known = new HashSet<>(deadEnds);
-        deadEnds = ConfiguredReach.deadEnds(tree, reach);
+        deadEnds = ConfiguredReach.deadEnds(tree, reach, problems);
         deadEnds.stream()
                 .filter(each -> !known.contains(each))
                 .forEach(each ->

@@ -99,7 +99,8 @@ final class CalendarsTest {
         OnCallReload.use(
                 pipeline,
                 pipeline.config(),
-                new OnCallConfig(Optional.empty(), Map.of("pager", steps), Map.of(), schedules));
+                new OnCallConfig(
+                        Optional.empty(), Map.of("pager", steps), Map.of(), schedules, Map.of()));
         calendars.get(name).use(schedules);
     }
 

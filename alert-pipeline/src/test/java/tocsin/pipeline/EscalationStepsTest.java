@@ -114,7 +114,11 @@ final class EscalationStepsTest {
                 member.pipeline,
                 config.withReceivers(receivers),
                 new OnCallConfig(
-                        Optional.empty(), Map.of("pager", steps), Map.of(), Map.of("db", db())));
+                        Optional.empty(),
+                        Map.of("pager", steps),
+                        Map.of(),
+                        Map.of("db", db()),
+                        Map.of()));
     }
 
     private Member start(String name) {

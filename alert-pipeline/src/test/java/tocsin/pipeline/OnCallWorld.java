@@ -175,7 +175,12 @@ final class OnCallWorld {
             OnCallReload.use(
                     member.pipeline,
                     config(),
-                    new OnCallConfig(Optional.empty(), steps, Map.of(), Map.of("db", schedule()))
+                    new OnCallConfig(
+                                    Optional.empty(),
+                                    steps,
+                                    Map.of(),
+                                    Map.of("db", schedule()),
+                                    Map.of())
                             .ownedBy(owners));
         }
     }

@@ -185,7 +185,8 @@ final class PhonesTest {
                                         ZoneOffset.UTC,
                                         "second",
                                         List.of(rotation),
-                                        Map.of("ana", ana))));
+                                        Map.of("ana", ana))),
+                        Map.of());
         PipelineConfig config =
                 world.config(
                                 World.groupedByName(

@@ -56,7 +56,8 @@ final class ScheduleNoticesTest {
                         new Schedule.Reporting(notices, notices, Labels.EMPTY),
                         Optional.empty(),
                         Optional.empty());
-        return new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of("db", schedule));
+        return new OnCallConfig(
+                Optional.empty(), Map.of(), Map.of(), Map.of("db", schedule), Map.of());
     }
 
     private void start(OnCallConfig config) {

@@ -1,7 +1,18 @@
 package tocsin.config;
 
+import tocsin.config.internal.ConfigPrinter;
+import tocsin.config.internal.GlobalReader;
+import tocsin.config.internal.InhibitReader;
 import tocsin.config.internal.NamedList;
+import tocsin.config.internal.OnCallTemplates;
+import tocsin.config.internal.ReceiverReader;
+import tocsin.config.internal.RouteReader;
+import tocsin.config.internal.Settings;
 import tocsin.config.internal.TeamAccess;
+import tocsin.config.internal.TeamRoutesReader;
+import tocsin.config.internal.TemplateReader;
+import tocsin.config.internal.TemplateTexts;
+import tocsin.config.internal.TimeIntervalReader;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.Defaults;
@@ -106,6 +117,11 @@ public final class AlertmanagerFile {
             return with(pipeline.with(terms), fragments);
         }
 
+        /// Returns a copy with other routes, receivers and inhibition rules.
+        public Read with(PipelineConfig other) {
+            return with(other, fragments);
+        }
+
         /// Returns a copy in which the tenants that a label names have groups of their own.
         public Read withTenants(String label) {
             return with(pipeline.withTenants(label), fragments);
@@ -113,8 +129,12 @@ public final class AlertmanagerFile {
 
         /// Returns a copy that reads the routing of teams with the `scopes.allow` of a
         /// `tocsin.yml`.
+        ///
+        /// @deprecated it parses the whole file for one setting, and does not report the file's
+        ///   errors
+        @Deprecated
         public Read allowing(Path tocsinFile, String text) {
-            TeamAccess access = TeamAccess.read(tocsinFile, text);
+            TeamAccess access = Settings.read(tocsinFile, text, new Problems()).teamAccess();
             return with(pipeline, fragments.map(reader -> reader.allowing(access)));
         }
 
@@ -246,7 +266,13 @@ public final class AlertmanagerFile {
                                 document.sources(),
                                 Optional.of(
                                         new FragmentReader(
-                                                matchers, network, base, fields.node(), wording))));
+                                                new TeamRoutesReader(
+                                                        matchers,
+                                                        network,
+                                                        base,
+                                                        fields.node(),
+                                                        wording,
+                                                        TeamAccess.NONE)))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

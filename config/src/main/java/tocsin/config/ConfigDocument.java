@@ -1,6 +1,8 @@
 package tocsin.config;
 
-import tocsin.config.internal.Variables;
+import tocsin.config.internal.FileUses;
+import tocsin.config.internal.ZeroValues;
+import tocsin.config.variables.internal.Variables;
 import tocsin.integration.Sha256;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;

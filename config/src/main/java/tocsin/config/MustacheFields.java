@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.internal.MessageDefaults;
 import tocsin.template.MarkedTemplates;
 import tocsin.template.MustacheTemplates;
 import tocsin.yaml.Fields;
@@ -33,7 +34,8 @@ public final class MustacheFields {
         this.changes = changes;
     }
 
-    static MustacheFields read(Fields top) {
+    /// Reads both sections from the top level of `tocsin.yml`.
+    public static MustacheFields read(Fields top) {
         var changes = new ArrayList<Change>();
         for (YamlNode item : top.items("mustache")) {
             Fields fields = Fields.of(item, top.problems());

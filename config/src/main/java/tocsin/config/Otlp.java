@@ -56,7 +56,7 @@ public record Otlp(
             this.suffixes = suffixes;
         }
 
-        static Strategy of(String word) {
+        public static Strategy of(String word) {
             for (Strategy each : values()) {
                 if (each.word.equals(word)) {
                     return each;

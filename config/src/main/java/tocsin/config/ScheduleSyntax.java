@@ -1,9 +1,9 @@
 package tocsin.config;
 
+import tocsin.config.internal.TimeIntervalReader;
 import tocsin.silence.Schedule;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
-import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
@@ -34,18 +34,11 @@ public final class ScheduleSyntax {
                                         ? list.items()
                                         : List.of(node))
                         .orElse(List.of());
-        Schedule schedule = read(items, problems);
+        Schedule schedule = TimeIntervalReader.schedule(items, problems);
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report().strip());
         }
         return schedule;
-    }
-
-    static Schedule read(List<YamlNode> items, Problems problems) {
-        return new Schedule(
-                items.stream()
-                        .map(item -> TimeIntervalReader.interval(Fields.of(item, problems)))
-                        .toList());
     }
 
     /// The schedule as lists, maps and strings, for a JSON writer.

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.config.AlertmanagerFile.Read;
 import tocsin.config.internal.NamedList;
+import tocsin.config.internal.TimeIntervalReader;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.config.internal.ConfigPrinter;
 import tocsin.config.internal.Shapes;
 import tocsin.labels.MatcherParser;
 import tocsin.yaml.Problems;

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.RoutingFragment.Source;
+import tocsin.config.internal.OnCallTemplates;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.TemplateWording;
 import tocsin.labels.Labels;

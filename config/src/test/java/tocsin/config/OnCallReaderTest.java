@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.internal.Settings;
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Schedule;
 import tocsin.oncall.internal.Step;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
@@ -37,10 +37,8 @@ final class OnCallReaderTest {
     private final Problems problems = new Problems();
 
     private OnCallConfig read(String text) {
-        var read =
-                WithOnCall.read(sections ->
-                        TocsinFile.read(Path.of("tocsin.yml"), text, problems, sections));
-        read.value().outgoing().names().accept(Set.of("push", "lead", "pager"));
+        Settings read = Settings.read(Path.of("tocsin.yml"), text, problems);
+        read.general().outgoing().names().accept(Set.of("push", "lead", "pager"));
         return read.onCall();
     }
 

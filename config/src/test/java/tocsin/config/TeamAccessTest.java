@@ -34,6 +34,7 @@ final class TeamAccessTest {
 
     private final Problems problems = new Problems();
 
+    @SuppressWarnings("deprecation") // The released method must keep working.
     private Optional<RoutingFragment> read(AlertmanagerFile server, String allow, String receiver) {
         String settings = "scopes: {label: team, allow: {%s}}".formatted(allow);
         var _ = TocsinFile.read(FILE, settings, problems);

@@ -2,6 +2,8 @@ package tocsin.oncall.internal;
 
 import static tocsin.labels.Quoting.quote;
 
+import tocsin.problem.internal.ProblemSettings;
+
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +24,7 @@ public record DeadEnd(String receiver, String text) {
     /// The dead ends of a configuration.
     ///
     /// @param routed the receivers that routes name
-    public static List<DeadEnd> of(Reach reach, Set<String> routed) {
+    public static List<DeadEnd> of(Reach reach, Set<String> routed, ProblemSettings problems) {
         var found = new LinkedHashSet<DeadEnd>();
         BiConsumer<String, String> check =
                 (receiver, use) -> {
@@ -36,8 +38,11 @@ public record DeadEnd(String receiver, String text) {
                                                 .formatted(quote(receiver), use)));
                     }
                 };
-        reach.lastResort()
-                .filter(name -> !reach.names().contains(name) || reach.discards(name))
+        // A last resort that only serves to stop `Watchdog` may be empty.
+        problems.lastResort()
+                .filter(name ->
+                        !reach.names().contains(name)
+                                || (reach.discards(name) && !problems.stopWatchdog()))
                 .ifPresent(name ->
                         found.add(
                                 new DeadEnd(

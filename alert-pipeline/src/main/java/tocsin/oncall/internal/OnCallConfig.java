@@ -3,7 +3,6 @@ package tocsin.oncall.internal;
 import tocsin.labels.Scope;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
-import tocsin.problem.internal.ProblemSettings;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,18 +21,16 @@ import java.util.Optional;
 /// @param schedules by name
 /// @param heartbeats by name
 /// @param owners the teams of receivers
-/// @param problems the server's section of that name
 public record OnCallConfig(
         Optional<List<Step>> defaultSteps,
         Map<String, List<Step>> steps,
         Map<String, TeamPolicy> teamPolicies,
         Map<String, Schedule> schedules,
         Map<String, Heartbeat> heartbeats,
-        Map<String, Scope> owners,
-        ProblemSettings problems) {
+        Map<String, Scope> owners) {
     /// Adds nothing to the delivery policies.
     public static final OnCallConfig NONE =
-            new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of());
+            new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of(), Map.of());
 
     public OnCallConfig {
         steps = Map.copyOf(steps);
@@ -50,23 +47,7 @@ public record OnCallConfig(
             Map<String, TeamPolicy> teamPolicies,
             Map<String, Schedule> schedules,
             Map<String, Heartbeat> heartbeats) {
-        this(
-                defaultSteps,
-                steps,
-                teamPolicies,
-                schedules,
-                heartbeats,
-                Map.of(),
-                ProblemSettings.DEFAULT);
-    }
-
-    /// Without heartbeats.
-    public OnCallConfig(
-            Optional<List<Step>> defaultSteps,
-            Map<String, List<Step>> steps,
-            Map<String, TeamPolicy> teamPolicies,
-            Map<String, Schedule> schedules) {
-        this(defaultSteps, steps, teamPolicies, schedules, Map.of());
+        this(defaultSteps, steps, teamPolicies, schedules, heartbeats, Map.of());
     }
 
     /// The steps of a receiver.
@@ -121,20 +102,12 @@ public record OnCallConfig(
             allPolicies.putAll(team.teamPolicies);
             allSchedules.putAll(team.schedules);
         }
-        return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats)
-                .with(problems);
+        return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats);
     }
 
     /// The same with the teams of receivers.
     public OnCallConfig ownedBy(Map<String, Scope> teams) {
-        return new OnCallConfig(
-                defaultSteps, steps, teamPolicies, schedules, heartbeats, teams, problems);
-    }
-
-    /// The same with a section `problems`.
-    public OnCallConfig with(ProblemSettings settings) {
-        return new OnCallConfig(
-                defaultSteps, steps, teamPolicies, schedules, heartbeats, owners, settings);
+        return new OnCallConfig(defaultSteps, steps, teamPolicies, schedules, heartbeats, teams);
     }
 
     /// The server's delivery policies, with those of teams added.

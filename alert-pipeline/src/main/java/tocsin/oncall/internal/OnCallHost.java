@@ -2,6 +2,7 @@ package tocsin.oncall.internal;
 
 import tocsin.alert.Alert;
 import tocsin.nflog.LogKey;
+import tocsin.problem.internal.ProblemSettings;
 
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ public interface OnCallHost {
     /// Replaces the escalation steps and schedules. The pipeline's configuration must be replaced
     /// next.
     void use(OnCallConfig onCall);
+
+    /// The same for the section `problems`, whose last resort can be a dead end.
+    void use(ProblemSettings problems);
 
     /// Whom the receivers reach. Thread-safe.
     Reach reach();

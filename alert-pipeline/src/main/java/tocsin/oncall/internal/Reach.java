@@ -174,13 +174,6 @@ public final class Reach {
         return onCall.peopleByReceiver().getOrDefault(receiver, receiver);
     }
 
-    /// The last resort, unless it may be empty because it only serves to stop `Watchdog`.
-    Optional<String> lastResort() {
-        return onCall.problems()
-                .lastResort()
-                .filter(name -> !onCall.problems().stopWatchdog() || !names().contains(name));
-    }
-
     boolean isEmpty(String receiver) {
         return integrations.containsKey(receiver) && integrations(receiver).isEmpty();
     }

@@ -6,6 +6,7 @@ import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.OutboxTerms;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.routing.Route;
 
 import java.util.List;
@@ -42,8 +43,8 @@ public final class ConfiguredReach {
         return names;
     }
 
-    /// What is meant to notify somebody and cannot. A start warns of each.
-    public static List<DeadEnd> deadEnds(Route tree, Reach reach) {
-        return DeadEnd.of(reach, routed(tree));
+    /// What is meant to notify a person and cannot. A start warns of each.
+    public static List<DeadEnd> deadEnds(Route tree, Reach reach, ProblemSettings problems) {
+        return DeadEnd.of(reach, routed(tree), problems);
     }
 }

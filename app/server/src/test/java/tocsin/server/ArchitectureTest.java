@@ -209,6 +209,7 @@ class ArchitectureTest {
         assertThat(callers)
                 .containsExactlyInAnyOrder(
                         "PipelinePart.<init>",
+                        "TeamRoutesReader.of",
                         "VirtualPipeline.<init>",
                         "AlertPipeline.<init>",
                         "Notifications.<init>",

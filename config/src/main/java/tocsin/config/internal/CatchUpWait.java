@@ -1,8 +1,6 @@
 package tocsin.config.internal;
 
 import tocsin.yaml.Fields;
-import tocsin.yaml.Problems;
-import tocsin.yaml.YamlReader;
 
 import java.time.Duration;
 
@@ -12,15 +10,6 @@ public final class CatchUpWait {
     public static final Duration DEFAULT = Duration.ofSeconds(90);
 
     private CatchUpWait() {}
-
-    /// The setting of a `tocsin.yml`, whose errors are reported by reading the whole file.
-    public static Duration read(String text) {
-        var problems = new Problems();
-        return YamlReader.read("", text, problems)
-                .flatMap(top -> Fields.of(top, problems).fields("evaluation"))
-                .map(CatchUpWait::read)
-                .orElse(DEFAULT);
-    }
 
     /// The setting of a section `evaluation`.
     public static Duration read(Fields evaluation) {

@@ -6,9 +6,7 @@ import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Fields;
-import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
-import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,16 +34,6 @@ public record PerSource(
         int line) {
     private static final long DEFAULT_MAX = 200;
     private static final int MAX = 10_000;
-
-    /// The entries of a `tocsin.yml`, whose errors are reported by reading the whole file.
-    public static List<PerSource> read(Path file, String text) {
-        var problems = new Problems();
-        Path folder = file.toAbsolutePath().resolveSibling("").normalize();
-        return YamlReader.read(file.toString(), text, problems)
-                .flatMap(top -> Fields.of(top, problems).fields("evaluation"))
-                .map(evaluation -> read(evaluation, folder))
-                .orElse(List.of());
-    }
 
     /// The entries of a section `evaluation`.
     public static List<PerSource> read(Fields evaluation, Path folder) {

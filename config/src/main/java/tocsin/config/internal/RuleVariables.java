@@ -1,5 +1,6 @@
 package tocsin.config.internal;
 
+import tocsin.config.variables.internal.LabelVariables;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;

@@ -1,10 +1,5 @@
 package tocsin.config.internal;
 
-import tocsin.yaml.Fields;
-import tocsin.yaml.Problems;
-import tocsin.yaml.YamlReader;
-
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,20 +28,6 @@ public record SourceTimeout(Optional<Duration> configured) {
 
     /// The alerts of a dead Prometheus expire after three to four minutes.
     private static final Duration ALERT_EXPIRY = Duration.ofMinutes(3);
-
-    /// The setting of a `tocsin.yml`, whose errors are reported by reading the whole file.
-    public static SourceTimeout read(Path file, String text) {
-        var problems = new Problems();
-        return YamlReader.read(file.toString(), text, problems)
-                .flatMap(top -> Fields.of(top, problems).fields("evaluation"))
-                .map(SourceTimeout::read)
-                .orElse(DEFAULT);
-    }
-
-    /// The setting of a section `evaluation`.
-    public static SourceTimeout read(Fields evaluation) {
-        return new SourceTimeout(evaluation.duration("source_timeout"));
-    }
 
     public boolean isOff() {
         return configured.filter(Duration::isZero).isPresent();

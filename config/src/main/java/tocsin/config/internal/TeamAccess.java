@@ -1,10 +1,7 @@
 package tocsin.config.internal;
 
 import tocsin.yaml.Fields;
-import tocsin.yaml.Problems;
-import tocsin.yaml.YamlReader;
 
-import java.nio.file.Path;
 import java.util.Set;
 
 /// `scopes.allow`: the teams that may use what is not their own.
@@ -15,15 +12,6 @@ import java.util.Set;
 public record TeamAccess(Set<String> awsRole, Set<String> proxy, Set<String> sourceTenants) {
     /// The default.
     public static final TeamAccess NONE = new TeamAccess(Set.of(), Set.of(), Set.of());
-
-    /// The setting of a `tocsin.yml`, whose errors are reported by reading the whole file.
-    public static TeamAccess read(Path file, String text) {
-        var problems = new Problems();
-        return YamlReader.read(file.toString(), text, problems)
-                .flatMap(top -> Fields.of(top, problems).fields("scopes"))
-                .map(TeamAccess::read)
-                .orElse(NONE);
-    }
 
     /// The setting of a section `scopes`.
     public static TeamAccess read(Fields scopes) {

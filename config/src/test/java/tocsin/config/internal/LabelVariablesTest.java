@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.variables.internal.LabelVariables;
+import tocsin.config.variables.internal.Variables;
 import tocsin.rules.RuleFile;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

@@ -3,8 +3,6 @@ package tocsin.simulation;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.CatchUpWait;
-import tocsin.config.internal.SourceTimeout;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -159,18 +157,7 @@ final class SimSetup {
                                 () -> RuleFile.read("rules.yml", rules, _ -> {}, problems),
                                 problems)
                         .orElseThrow(() -> new IllegalArgumentException(problems.report()));
-        return new Configuration(
-                Configuration.hash(routes),
-                files.routing(),
-                tocsin.settings(),
-                files.rules(),
-                "",
-                files.teamFiles(),
-                files.perSource(),
-                SourceTimeout.read(Path.of("tocsin.yml"), own),
-                CatchUpWait.read(own),
-                tocsin.onCall(),
-                own);
+        return new Configuration(Configuration.hash(routes), files, tocsin.settings(), "");
     }
 
     /// The same for a member that notifies nobody itself.

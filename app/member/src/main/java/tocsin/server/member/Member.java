@@ -94,7 +94,7 @@ public final class Member {
         stored = StoredConfigsPart.open(mesh, config.teams(), environment);
         // The pipeline must recover with the routes of all teams, or their groups would be lost.
         Configuration first = config.updateTeams();
-        pipeline = PipelinePart.open(settings, first.routing(), first.onCall(), mesh, environment);
+        pipeline = PipelinePart.open(settings, first, mesh, environment);
         ingestion.recordRejectionsIn(pipeline.history());
         changes = new RuleChangeRecorder(pipeline.history()::add, environment.clock());
         routingChanges = new RoutingChanges(pipeline.history()::add, environment.clock());
@@ -211,7 +211,7 @@ public final class Member {
             rules.storages().use(files.own().storages(), storages);
             Configuration merged = config.use(files);
             recordRouting(merged);
-            pipeline.use(merged.routing(), merged.onCall());
+            pipeline.use(merged);
             onCall.use(merged.onCall());
             silences.use(merged.own().silences());
             load(merged);
@@ -225,7 +225,7 @@ public final class Member {
         boolean rerouted = !after.routesLike(before);
         if (rerouted) {
             recordRouting(after);
-            pipeline.use(after.routing(), after.onCall());
+            pipeline.use(after);
             onCall.use(after.onCall());
         }
         if (rerouted || !after.rules().equals(before.rules())) {
@@ -248,7 +248,7 @@ public final class Member {
                     configuration.rules(),
                     group -> stored.lastChange(group).orElse("a change to " + group.file()));
             rulesLoaded.run();
-            if (!searching && !configuration.perSource().isEmpty()) {
+            if (!searching && !configuration.settings().perSource().isEmpty()) {
                 searching = true;
                 environment.executor("sources", Work.CONFIGURATION).execute(this::followSources);
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -327,11 +327,13 @@ class ReplayRunTest {
         Change change =
                 new Change(groups, RuleSettings.defaults("http://x"), Optional.empty())
                         .withSources(
-                                PerSource.read(
-                                        Path.of("t.yml"),
-                                        "evaluation: {per_source: [{file: r.yml, "
-                                                + entry
-                                                + "}]}"));
+                                Settings.read(
+                                                Path.of("t.yml"),
+                                                "evaluation: {per_source: [{file: r.yml, "
+                                                        + entry
+                                                        + "}]}",
+                                                new Problems())
+                                        .perSource());
         return ReplayRun.run(input(DAY, DAY.plus(Duration.ofDays(2))), change, _ -> {});
     }
 

@@ -234,7 +234,7 @@ public record LoadedRuleSource(
         now.rules().stream()
                 .filter(group -> group.isWithin(RequestScope.current()))
                 .forEach(group ->
-                        PerSource.of(now.perSource(), group)
+                        PerSource.of(now.settings().perSource(), group)
                                 .ifPresent(entry -> entries.put(group, entry)));
         return entries;
     }

@@ -74,7 +74,7 @@ public record MemberReplayFactory(
                 rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
         var before =
                 new Change(running, settings, Optional.of(runs), now.onCall(), overrides)
-                        .withSources(now.perSource());
+                        .withSources(now.settings().perSource());
         var problems = new Problems();
         long chargedBefore = RequestMemory.charged();
         List<RuleGroupSpec> groups =
@@ -109,7 +109,7 @@ public record MemberReplayFactory(
         return new ReplayRequest(
                 input,
                 new Change(groups, settings, Optional.of(routes), onCall, overrides)
-                        .withSources(now.perSource())
+                        .withSources(now.settings().perSource())
                         .withWarnings(problems),
                 range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,

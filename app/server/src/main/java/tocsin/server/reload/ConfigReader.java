@@ -8,11 +8,10 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.TocsinFile;
-import tocsin.config.internal.CatchUpWait;
-import tocsin.config.internal.LabelVariables;
-import tocsin.config.internal.SourceTimeout;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
+import tocsin.config.variables.internal.LabelVariables;
 import tocsin.files.TextFiles;
 import tocsin.files.internal.FileErrors;
 import tocsin.files.internal.FileSnapshot;
@@ -98,7 +97,7 @@ public final class ConfigReader {
         this.watches = !options.reloadInterval().isZero();
 
         this.alerting = options.alerting();
-        this.syntax = options.query().syntax();
+        this.syntax = options.query().promql().syntax();
         this.metrics = metrics;
         this.network = network;
 
@@ -187,7 +186,8 @@ public final class ConfigReader {
         versionRead = written + WatchedFiles.version(globs);
         String text = text(file);
         OwnFile ownFile = own.isPresent() ? ownFile(own.get(), problems) : OwnFile.NONE;
-        TocsinFile.Read tocsin = ownFile.settings().with(this::flagged);
+        Settings settings = ownFile.settings().with(this::flagged);
+        TocsinFile.Read tocsin = settings.general();
         List<String> globs = ownFile.ruleGlobs(ruleGlobs);
         ruleGlobsRead = globs;
         if (watches) {
@@ -226,18 +226,9 @@ public final class ConfigReader {
                 .log("Completed loading of configuration file");
         return new Configuration(
                 Configuration.hash(text + files.routing().sources().checksum()),
-                files.routing(),
-                tocsin,
-                files.rules(),
-                RuleEngineYaml.print(tocsin, globs),
-                files.teamFiles(),
-                files.perSource(),
-                ownFile.path()
-                        .map(path -> SourceTimeout.read(path, ownFile.text()))
-                        .orElse(SourceTimeout.DEFAULT),
-                CatchUpWait.read(ownFile.text()),
-                ownFile.onCall(),
-                ownFile.text());
+                files,
+                settings,
+                RuleEngineYaml.print(tocsin, globs));
     }
 
     private OwnFile ownFile(Path path, Problems problems) throws StartException {

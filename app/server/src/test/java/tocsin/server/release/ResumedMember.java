@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.durable.DurableLog;
 import tocsin.history.MemoryHistory;
 import tocsin.http.Destinations;
@@ -28,15 +28,16 @@ import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.oncall.internal.ScheduleNotices;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.eval.Result;
 import tocsin.promql.source.SourceException;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.rules.AlertSink;
@@ -97,13 +98,7 @@ final class ResumedMember implements AutoCloseable {
             throws IOException {
         Path data = fixture.data();
         var problems = new Problems();
-        WithOnCall<TocsinFile.Read> own =
-                WithOnCall.read(sections ->
-                        TocsinFile.read(
-                                Path.of("tocsin.yml"),
-                                tocsin.replace("MOCK", MOCK),
-                                problems,
-                                sections));
+        Settings own = Settings.read(Path.of("tocsin.yml"), tocsin.replace("MOCK", MOCK), problems);
         assertThat(problems.isEmpty()).as(problems::report).isTrue();
         this.fixture = fixture;
         this.loop = new SimLoop(fixture.stopped().plus(downtime).truncatedTo(ChronoUnit.SECONDS));
@@ -131,16 +126,16 @@ final class ResumedMember implements AutoCloseable {
                                 new Random(1)),
                         PipelineSettings.defaults(),
                         captured(alertmanager.replace("MOCK", MOCK))
-                                .with(own.value().outgoing().terms())
+                                .with(own.general().outgoing().terms())
                                 .withTenants("namespace"),
                         registry);
-        startOnCall(Peers.alone(name), own.onCall());
+        startOnCall(Peers.alone(name), own.onCall(), own.problems());
         pipeline.open();
         startRules(name, rules, new Sink(pipeline, loop));
     }
 
     /// No fetch ever finishes, so only the stored calendars have shifts.
-    private void startOnCall(Peers peers, OnCallConfig config) {
+    private void startOnCall(Peers peers, OnCallConfig config, ProblemSettings problems) {
         OnCallHost host = pipeline.unwrap(OnCallHost.class);
         host.use(config);
         pipeline.use(pipeline.config());
@@ -170,7 +165,7 @@ final class ResumedMember implements AutoCloseable {
         new ProblemMonitor(
                         new AlarmOutlet(
                                 new ProblemMonitor.Parts(loop, pipeline, host, peers, URL),
-                                () -> ProblemMonitor.Config.of(config.problems())),
+                                () -> ProblemMonitor.Config.of(problems)),
                         registry)
                 .start();
     }

@@ -1,11 +1,15 @@
 package tocsin.server.files;
 
-import tocsin.config.TocsinFile;
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.RoutingFragment;
+import tocsin.config.Scopes;
+import tocsin.config.internal.Settings;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.problem.LastResort;
+import tocsin.problem.internal.ProblemSettings;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
@@ -27,7 +31,8 @@ public record JoinedFiles(
         PipelineConfig pipeline,
         OnCallConfig onCall,
         TeamConfigs.InForce teams) {
-    private record Accepted(List<TeamDocument> documents) implements TeamSource {
+    /// The documents that have passed their check so far.
+    public record Accepted(List<TeamDocument> documents) implements TeamSource {
         @Override
         public Optional<Path> lastValidFolder() {
             return Optional.empty();
@@ -38,11 +43,10 @@ public record JoinedFiles(
     ///
     /// @throws IllegalArgumentException with one line for each error
     public static JoinedFiles of(ServerFiles files, ExpressionSyntax syntax) {
-        TocsinFile.Read own = files.own().settings();
+        Settings own = files.own().settings();
         var teams =
                 new TeamConfigs(
-                        new TeamConfigs.Server(
-                                files.routing(), files.rules(), own.scopes(), own.storages()),
+                        new TeamConfigs.Server(files.routing(), files.rules(), own),
                         syntax,
                         InstantSource.system());
         var accepted = new ArrayList<TeamDocument>();
@@ -58,14 +62,32 @@ public record JoinedFiles(
             throw new IllegalArgumentException(String.join("\n", errors));
         }
         TeamConfigs.InForce added = teams.update();
-        OnCallConfig onCall = added.addTo(files.own().onCall());
+        OnCallConfig onCall = added.addTo(own.onCall());
         PipelineConfig pipeline =
-                LastResort.addTo(
-                        files.routing().withFragments(added.fragments(), own.scopes()).pipeline(),
-                        onCall.problems(),
-                        own.scopes().teamLabel());
+                join(
+                                files.routing(),
+                                added.fragments(),
+                                own.general().scopes(),
+                                false,
+                                own.problems())
+                        .pipeline();
         return new JoinedFiles(
                 files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
+    }
+
+    /// Adds the routes of teams and the last resort to a server's routing.
+    ///
+    /// @param hasTenants whether each tenant has groups of its own
+    public static AlertmanagerFile.Read join(
+            AlertmanagerFile.Read server,
+            List<RoutingFragment> ofTeams,
+            Scopes scopes,
+            boolean hasTenants,
+            ProblemSettings problems) {
+        AlertmanagerFile.Read read = server.withFragments(ofTeams, scopes);
+        PipelineConfig pipeline =
+                hasTenants ? read.pipeline().withTenants(scopes.label()) : read.pipeline();
+        return read.with(LastResort.addTo(pipeline, problems, scopes.teamLabel()));
     }
 
     /// The groups of the server and of its teams.
@@ -86,15 +108,16 @@ public record JoinedFiles(
                 .toList();
     }
 
-    /// What is meant to notify somebody and cannot.
+    /// What is meant to notify a person and cannot.
     private List<DeadEnd> deadEnds() {
         return ConfiguredReach.deadEnds(
                 pipeline.route(),
-                ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall));
+                ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall),
+                settings().problems());
     }
 
     /// The settings of `tocsin.yml`.
-    public TocsinFile.Read settings() {
+    public Settings settings() {
         return server.own().settings();
     }
 }

@@ -1,54 +1,29 @@
 package tocsin.server.files;
 
-import com.google.common.base.Suppliers;
-
-import tocsin.config.TocsinFile;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.WithOnCall;
+import tocsin.config.internal.Settings;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
-import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// `tocsin.yml`, which is read first because it names other files.
 ///
 /// @param path empty if the server has none
-/// @param document the text as YAML, which is parsed once, when a key is first looked up
-public record OwnFile(
-        Optional<Path> path,
-        String text,
-        TocsinFile.Read settings,
-        OnCallConfig onCall,
-        Supplier<Optional<YamlNode>> document) {
+public record OwnFile(Optional<Path> path, String text, Settings settings) {
     /// The defaults.
-    public static final OwnFile NONE =
-            new OwnFile(
-                    Optional.empty(),
-                    "",
-                    TocsinFile.Read.DEFAULTS,
-                    OnCallConfig.NONE,
-                    Optional::empty);
+    public static final OwnFile NONE = new OwnFile(Optional.empty(), "", Settings.DEFAULTS);
 
     /// Parses the file. The result must not be applied if problems were added.
     public static OwnFile read(Path path, String text, Problems problems) {
-        WithOnCall<TocsinFile.Read> read =
-                WithOnCall.read(sections -> TocsinFile.read(path, text, problems, sections));
-        return new OwnFile(
-                Optional.of(path),
-                text,
-                read.value(),
-                read.onCall(),
-                Suppliers.memoize(() -> YamlReader.read("", text, new Problems())));
+        return new OwnFile(Optional.of(path), text, Settings.read(path, text, problems));
     }
 
     /// The patterns of the server's rule files, beginning with those of its flags.
     public List<String> ruleGlobs(List<String> flags) {
-        return Stream.concat(flags.stream(), settings.ruleFiles().stream()).toList();
+        return Stream.concat(flags.stream(), settings.general().ruleFiles().stream()).toList();
     }
 
     /// A message about a key such as `storage.groups[0]`, with its file and line.
@@ -64,7 +39,7 @@ public record OwnFile(
     }
 
     private int line(String key) {
-        return document.get().map(top -> line(top, key)).orElse(0);
+        return line(settings.document(), key);
     }
 
     private static int line(YamlNode node, String key) {

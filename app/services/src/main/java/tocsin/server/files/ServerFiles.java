@@ -28,7 +28,6 @@ public record ServerFiles(
         OwnFile own,
         List<RuleGroupSpec> rules,
         List<TeamDocument> teamFiles,
-        List<PerSource> perSource,
         List<String> warnings,
         List<UnmatchedPattern> unmatched) {
     /// Reads `alertmanager.yml`, and checks it and the rules against `tocsin.yml`. Empty if there
@@ -44,19 +43,14 @@ public record ServerFiles(
             List<String> ruleGlobs,
             Supplier<List<RuleGroupSpec>> ruleReader,
             Problems problems) {
-        TocsinFile.Read tocsin = own.settings();
+        TocsinFile.Read tocsin = own.settings().general();
         Optional<AlertmanagerFile.Read> routing =
                 reader.read(file, text, tocsin.outgoing().mustache(), problems)
-                        .map(read -> read.with(tocsin.outgoing().terms()))
-                        .map(read ->
-                                own.path()
-                                        .map(path -> read.allowing(path, own.text()))
-                                        .orElse(read));
+                        .map(read -> read.with(tocsin.outgoing().terms()));
         int known = problems.warnings().size();
         routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
         List<RuleGroupSpec> rules = ruleReader.get();
-        List<PerSource> perSource =
-                own.path().map(path -> PerSource.read(path, own.text())).orElse(List.of());
+        List<PerSource> perSource = own.settings().perSource();
         own.path().ifPresent(path -> checkPerSource(path, perSource, rules, tocsin, problems));
         List<TeamDocument> ofTeams = TeamFiles.read(tocsin.scopes(), ruleGlobs, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {
@@ -70,7 +64,6 @@ public record ServerFiles(
                         own,
                         rules,
                         ofTeams,
-                        perSource,
                         warnings,
                         UnmatchedPattern.among(
                                 Stream.concat(

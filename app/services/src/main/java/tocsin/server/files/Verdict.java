@@ -59,9 +59,9 @@ public final class Verdict {
                     .forEach(text ->
                             verdict.warnings.add(new Warning(text, each.document().owner())));
         }
-        verdict.checkStorages(files.own().settings().storages());
-        files.own().settings().shadowRules().ifPresent(verdict::checkShadowRules);
-        verdict.checkOutbox(pipeline, teams.addTo(files.own().onCall()));
+        verdict.checkStorages(files.own().settings().general().storages());
+        files.own().settings().general().shadowRules().ifPresent(verdict::checkShadowRules);
+        verdict.checkOutbox(pipeline, teams.addTo(files.own().settings().onCall()));
         return verdict.warnings.stream().distinct().toList();
     }
 

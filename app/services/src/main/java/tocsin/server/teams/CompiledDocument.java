@@ -2,12 +2,12 @@ package tocsin.server.teams;
 
 import com.google.common.collect.Comparators;
 
-import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.config.internal.RuleVariables;
+import tocsin.config.internal.TeamRoutesReader;
+import tocsin.config.internal.TeamRoutesReader.Read;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A parsed document: its rule groups or its routing, or else its errors.
@@ -45,21 +44,20 @@ public record CompiledDocument(
 
     /// Parses a document.
     public static CompiledDocument of(
-            TeamDocument document, ExpressionSyntax syntax, FragmentReader fragments) {
+            TeamDocument document, ExpressionSyntax syntax, TeamRoutesReader routes) {
         if (!document.error().isEmpty()) {
             return invalid(document, document.error());
         }
         var problems = new Problems();
         try (var _ = RequestMemory.temporary()) {
             List<RuleGroupSpec> groups = groups(document, syntax, problems);
-            WithOnCall<Optional<RoutingFragment>> routing =
-                    WithOnCall.read(sections -> routing(document, fragments, problems, sections));
+            Optional<Read> routing = routing(document, routes, problems);
             return problems.isEmpty()
                     ? new CompiledDocument(
                             document,
                             groups,
-                            routing.value(),
-                            routing.onCall(),
+                            routing.map(Read::routing),
+                            routing.map(Read::onCall).orElse(OnCallConfig.NONE),
                             "",
                             problems.recovered().stream().map(String::valueOf).toList(),
                             Stream.concat(
@@ -116,11 +114,8 @@ public record CompiledDocument(
                 group.extensions());
     }
 
-    private static Optional<RoutingFragment> routing(
-            TeamDocument document,
-            FragmentReader fragments,
-            Problems problems,
-            Consumer<Object> sections) {
+    private static Optional<Read> routing(
+            TeamDocument document, TeamRoutesReader routes, Problems problems) {
         var source =
                 new RoutingFragment.Source(
                         document.id(),
@@ -129,17 +124,16 @@ public record CompiledDocument(
                         document.kind() != TeamDocument.Kind.ROUTES);
         return switch (document.kind()) {
             case RULE_FILE, RULE_GROUP -> Optional.empty();
-            case ROUTES, ROOT_ROUTES ->
-                    fragments.readInheriting(source, document.text(), problems, sections);
+            case ROUTES, ROOT_ROUTES -> routes.readInheriting(source, document.text(), problems);
             case ALERTMANAGER -> {
-                Optional<RoutingFragment> routing =
-                        fragments.read(
-                                source, document.text(), document.templates(), problems, sections);
-                if (routing.isPresent() && !document.onCall().isEmpty()) {
-                    fragments.readOnCall(
-                            routing.get(), "on_call", document.onCall(), problems, sections);
+                Optional<Read> read =
+                        routes.read(source, document.text(), document.templates(), problems);
+                if (read.isEmpty() || document.onCall().isEmpty()) {
+                    yield read;
                 }
-                yield routing;
+                RoutingFragment routing = read.get().routing();
+                yield routes.readOnCall(routing, "on_call", document.onCall(), problems)
+                        .map(onCall -> new Read(routing, onCall));
             }
         };
     }

@@ -5,10 +5,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
 import tocsin.config.Storages;
+import tocsin.config.internal.Settings;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Scope;
@@ -69,27 +70,19 @@ public final class TeamConfigs {
             List<RuleGroupSpec> rules,
             Scopes scopes,
             Storages storages,
-            Reach reach) {
-        /// A server without steps.
-        public Server(
-                AlertmanagerFile.Read routing,
-                List<RuleGroupSpec> rules,
-                Scopes scopes,
-                Storages storages) {
+            Reach reach,
+            TeamRoutesReader routes) {
+        public Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Settings settings) {
             this(
                     routing,
                     rules,
-                    scopes,
-                    storages,
+                    settings.general().scopes(),
+                    settings.general().storages(),
                     ConfiguredReach.offline(
                             routing.pipeline().receivers(),
-                            OutboxTerms.DEFAULT,
-                            OnCallConfig.NONE));
-        }
-
-        /// One that also has only the embedded store.
-        public Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Scopes scopes) {
-            this(routing, rules, scopes, Storages.NONE);
+                            routing.pipeline().outbox(),
+                            settings.onCall()),
+                    TeamRoutesReader.of(routing).allowing(settings.teamAccess()));
         }
     }
 
@@ -163,7 +156,7 @@ public final class TeamConfigs {
 
     /// Whether a team may store a group with `source_tenants`.
     public boolean allowsSourceTenants(Optional<Scope> team) {
-        return server.routing().fragments().orElseThrow().allowsSourceTenants(team);
+        return server.routes().allowsSourceTenants(team);
     }
 
     /// Parses a document, and changes nothing.
@@ -171,7 +164,7 @@ public final class TeamConfigs {
         return CompiledDocument.of(
                 document,
                 new StorageSyntax(syntax, server.storages(), document.scope().isPresent()),
-                server.routing().fragments().orElseThrow());
+                server.routes());
     }
 
     /// Why a document could not be added, or replace the one with its id; empty if it could.
@@ -242,8 +235,8 @@ public final class TeamConfigs {
         lock.lock();
         try {
             boolean otherStorages = !server.storages().equals(other.storages());
-            FragmentReader before = server.routing().fragments().orElseThrow();
-            FragmentReader after = other.routing().fragments().orElseThrow();
+            TeamRoutesReader before = server.routes();
+            TeamRoutesReader after = other.routes();
             Predicate<CompiledDocument> otherRights =
                     each -> !before.allowsTheSame(after, each.document().scope());
             server = other;

@@ -8,11 +8,15 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.Scopes;
+import tocsin.config.Storages;
+import tocsin.config.internal.TeamAccess;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.loop.LoopThread;
+import tocsin.oncall.internal.Reach;
 import tocsin.replica.LoneReplication;
 import tocsin.server.configs.ConfigService.Edit;
 import tocsin.server.teams.TeamConfigs;
@@ -25,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 class ConfigServiceTest {
     private static final Tenant SHOP = Tenant.named("shop");
@@ -72,16 +77,20 @@ class ConfigServiceTest {
                         new MatcherParser(MatcherParser.Mode.FALLBACK, "test"),
                         "http://tocsin.example",
                         network);
-        return new TeamConfigs.Server(
+        AlertmanagerFile.Read routing =
                 reader.read(
                                 Path.of("alertmanager.yml"),
                                 "{route: {receiver: a}, receivers: [{name: a}]}",
                                 new Problems())
-                        .orElseThrow()
-                        .allowing(
-                                Path.of("tocsin.yml"), "scopes: {allow: {source_tenants: ['*']}}"),
+                        .orElseThrow();
+        return new TeamConfigs.Server(
+                routing,
                 List.of(),
-                scopes);
+                scopes,
+                Storages.NONE,
+                Reach.NONE,
+                TeamRoutesReader.of(routing)
+                        .allowing(new TeamAccess(Set.of(), Set.of(), Set.of("*"))));
     }
 
     @AfterEach

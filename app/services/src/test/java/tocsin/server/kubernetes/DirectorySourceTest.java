@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.Scopes;
+import tocsin.config.internal.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -56,7 +56,7 @@ class DirectorySourceTest {
                         .orElseThrow();
         teams =
                 new TeamConfigs(
-                        new TeamConfigs.Server(base, List.of(), Scopes.DEFAULT),
+                        new TeamConfigs.Server(base, List.of(), Settings.DEFAULTS),
                         text -> Parser.parse(text, ParserOptions.SERVER),
                         () -> now);
         teams.onChange(() -> changes++);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -58,7 +58,11 @@ class TeamConfigsTest {
         return new TeamConfigs.Server(
                 reader.read(Path.of("am.yml"), routing, new Problems()).orElseThrow(),
                 List.of(),
-                TocsinFile.read(Path.of("tocsin.yml"), scopes, new Problems()).scopes());
+                settings(scopes));
+    }
+
+    private static Settings settings(String text) {
+        return Settings.read(Path.of("tocsin.yml"), text, new Problems());
     }
 
     private TeamConfigs start(int maxRules) {
@@ -98,6 +102,7 @@ class TeamConfigsTest {
                                 Optional.empty(),
                                 Map.of("pager", List.of(step)),
                                 Map.of(),
+                                Map.of(),
                                 Map.of()));
         var _ =
                 configs.use(
@@ -106,7 +111,8 @@ class TeamConfigsTest {
                                 List.of(),
                                 plain.scopes(),
                                 plain.storages(),
-                                reach));
+                                reach,
+                                plain.routes()));
         var upload =
                 TeamDocument.of(
                         "a",
@@ -218,10 +224,7 @@ class TeamConfigsTest {
         String logs = "storages: [{name: logs, query: {urls: ['http://a'], language: logsql}}]";
         var withLogs =
                 new TeamConfigs.Server(
-                        plain.routing(),
-                        List.of(),
-                        plain.scopes(),
-                        TocsinFile.read(Path.of("tocsin.yml"), logs, new Problems()).storages());
+                        plain.routing(), List.of(), settings("scopes: {label: team}\n" + logs));
         assertThat(
                         running(
                                 configs,
@@ -250,11 +253,9 @@ class TeamConfigsTest {
         TeamConfigs.Server plain = server(SMTP, 0);
         var allowing =
                 new TeamConfigs.Server(
-                        plain.routing()
-                                .allowing(
-                                        Path.of("tocsin.yml"), "scopes: {allow: {aws_role: [a]}}"),
+                        plain.routing(),
                         List.of(),
-                        plain.scopes());
+                        settings("scopes: {label: team, allow: {aws_role: [a]}}"));
         documents =
                 List.of(
                         TeamDocument.of(

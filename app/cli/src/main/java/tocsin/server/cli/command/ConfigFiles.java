@@ -2,6 +2,7 @@ package tocsin.server.cli.command;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RuleFiles;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.files.TextFiles;
@@ -80,7 +81,7 @@ public final class ConfigFiles {
                 tocsin.map(path -> OwnFile.read(path, text(path), problems)).orElse(OwnFile.NONE);
         ExpressionSyntax syntax =
                 RuleTemplates.checking(expression -> Parser.parse(expression, parser));
-        var ofServer = new StorageSyntax(syntax, own.settings().storages(), false);
+        var ofServer = new StorageSyntax(syntax, own.settings().general().storages(), false);
         List<String> globs = own.ruleGlobs(ruleFlags);
         ServerFiles files =
                 ServerFiles.read(
@@ -103,5 +104,17 @@ public final class ConfigFiles {
         var problems = new Problems();
         return reader().read(file, text, problems)
                 .orElseThrow(() -> new CommandException(problems.report().strip()));
+    }
+
+    /// Reads a `tocsin.yml`, or gives the defaults if there is none.
+    public static Settings settings(Optional<Path> file) {
+        var problems = new Problems();
+        Settings settings =
+                file.map(path -> Settings.read(path, text(path), problems))
+                        .orElse(Settings.DEFAULTS);
+        if (!problems.isEmpty()) {
+            throw new CommandException(problems.report().strip());
+        }
+        return settings;
     }
 }

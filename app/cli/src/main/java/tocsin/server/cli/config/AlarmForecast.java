@@ -45,8 +45,8 @@ final class AlarmForecast {
         PipelineConfig config = files.pipeline();
         routes = new RouteFacts(config.route());
         reach = ConfiguredReach.offline(config.receivers(), config.outbox(), files.onCall());
-        settings = files.onCall().problems();
-        teamLabel = files.settings().scopes().teamLabel();
+        settings = files.settings().problems();
+        teamLabel = files.settings().general().scopes().teamLabel();
     }
 
     /// A line about the default receiver, and one with the other receivers that could lose an

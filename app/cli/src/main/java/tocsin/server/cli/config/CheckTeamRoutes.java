@@ -7,8 +7,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.FragmentReader;
 import tocsin.config.RoutingFragment;
+import tocsin.config.internal.Settings;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.labels.Scope;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
@@ -58,10 +59,11 @@ public final class CheckTeamRoutes implements Callable<Integer> {
             throw new CommandException("--team must not be empty");
         }
         AlertmanagerFile.Read server = ConfigFiles.read(base, ConfigFiles.text(base));
-        FragmentReader reader =
-                (tocsin == null ? server : server.allowing(tocsin, ConfigFiles.text(tocsin)))
-                        .fragments()
-                        .orElseThrow();
+        Settings settings =
+                tocsin == null
+                        ? Settings.DEFAULTS
+                        : Settings.read(tocsin, ConfigFiles.text(tocsin), new Problems());
+        TeamRoutesReader reader = TeamRoutesReader.of(server).allowing(settings.teamAccess());
         int failures = 0;
         for (Path file : files) {
             var problems = new Problems();
@@ -72,8 +74,7 @@ public final class CheckTeamRoutes implements Callable<Integer> {
                             Optional.of(Scope.of("team", team)),
                             false);
             boolean valid =
-                    reader.readInheriting(source, ConfigFiles.text(file), problems, _ -> {})
-                            .isPresent();
+                    reader.readInheriting(source, ConfigFiles.text(file), problems).isPresent();
             problems.warnings()
                     .forEach(each -> globals.streams().err().println("WARNING: " + each));
             globals.streams().out().println(valid ? file + ": valid" : problems.report().strip());

@@ -9,15 +9,14 @@ import picocli.CommandLine.Spec;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.config.storages.internal.StorageSyntax;
 import tocsin.duration.DurationText;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.WithOnCall;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.source.SeriesSource;
@@ -161,11 +160,11 @@ public final class Replay implements Callable<Integer> {
                         System.getenv(),
                         InstantSource.system());
         try (var network = new Network(client)) {
-            return replay(start, end, settings(), network);
+            return replay(start, end, ConfigFiles.settings(tocsinConfig), network);
         }
     }
 
-    private int replay(Instant start, Instant end, TocsinFile.Read own, Network network)
+    private int replay(Instant start, Instant end, Settings own, Network network)
             throws InterruptedException {
         boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
         Change changed = change(rules, config, own);
@@ -212,7 +211,7 @@ public final class Replay implements Callable<Integer> {
         return 0;
     }
 
-    private Change original(Change changed, TocsinFile.Read own) {
+    private Change original(Change changed, Settings own) {
         Change read =
                 change(
                         beforeRules.isEmpty() ? rules : beforeRules,
@@ -229,21 +228,8 @@ public final class Replay implements Callable<Integer> {
         }
     }
 
-    /// The settings of `--tocsin.config`.
-    private TocsinFile.Read settings() {
-        var problems = new Problems();
-        TocsinFile.Read read =
-                tocsinConfig
-                        .map(path -> TocsinFile.read(path, ConfigFiles.text(path), problems))
-                        .orElse(TocsinFile.Read.DEFAULTS);
-        if (!problems.isEmpty()) {
-            throw new CommandException(problems.report().strip());
-        }
-        return read;
-    }
-
     /// `--url` replaces the storages of the file.
-    private Storages storages(TocsinFile.Read own) {
+    private Storages storages(Settings own) {
         return url.map(
                         address -> {
                             var storage =
@@ -254,7 +240,7 @@ public final class Replay implements Callable<Integer> {
                             return new Storages(
                                     List.of(storage), storage.name(), storage.name(), List.of());
                         })
-                .orElse(own.storages());
+                .orElse(own.general().storages());
     }
 
     private SeriesSource onDisk(Storages storages, String name) {
@@ -278,7 +264,7 @@ public final class Replay implements Callable<Integer> {
             Instant end,
             Change original,
             Change changed,
-            TocsinFile.Read own,
+            Settings own,
             Network network) {
         Storages storages = storages(own);
         // Rules on remote storages need no data directory, but a misspelt one is an error.
@@ -337,7 +323,7 @@ public final class Replay implements Callable<Integer> {
         }
     }
 
-    private Change change(List<String> globs, Optional<Path> routing, TocsinFile.Read own) {
+    private Change change(List<String> globs, Optional<Path> routing, Settings own) {
         var problems = new Problems();
         // The patterns in storage.groups expect absolute paths, as rule_files gives them.
         List<String> patterns =
@@ -365,39 +351,22 @@ public final class Replay implements Callable<Integer> {
                 new RuleSettings(
                         tocsinConfig.isEmpty() || isGiven("--interval")
                                 ? length(interval)
-                                : own.evaluation().interval(),
-                        own.evaluation().queryOffset(),
-                        own.evaluation().resendDelay(),
+                                : own.general().evaluation().interval(),
+                        own.general().evaluation().queryOffset(),
+                        own.general().evaluation().resendDelay(),
                         defaults.externalUrl(),
-                        own.externalLabels(),
+                        own.general().externalLabels(),
                         defaults.operation());
         return new Change(
                         storages(own).withDefaults(groups, settings),
                         settings,
                         routing.map(
                                 path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()),
-                        schedules(),
+                        // Escalations are replayed only for the sake of schedules.
+                        own.onCall().schedules().isEmpty() ? OnCallConfig.NONE : own.onCall(),
                         List.of())
                 .withWarnings(problems)
-                .withSources(
-                        tocsinConfig
-                                .map(path -> PerSource.read(path, ConfigFiles.text(path)))
-                                .orElse(List.of()));
-    }
-
-    /// Escalations are replayed only for the sake of schedules.
-    private OnCallConfig schedules() {
-        return tocsinConfig
-                .map(path ->
-                        WithOnCall.read(sections ->
-                                        TocsinFile.read(
-                                                path,
-                                                ConfigFiles.text(path),
-                                                new Problems(),
-                                                sections))
-                                .onCall())
-                .filter(onCall -> !onCall.schedules().isEmpty())
-                .orElse(OnCallConfig.NONE);
+                .withSources(own.perSource());
     }
 
     private Run run(ReplayRun.Input input, Change change, String name) throws InterruptedException {

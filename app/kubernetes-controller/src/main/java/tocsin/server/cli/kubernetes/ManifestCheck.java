@@ -9,18 +9,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.Scopes;
-import tocsin.config.TocsinFile;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
+import tocsin.server.files.JoinedFiles;
 import tocsin.server.kubernetes.ObjectDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
-import tocsin.server.teams.TeamSource;
-import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,15 +55,8 @@ final class ManifestCheck {
 
     @Mixin Conversion conversion = new Conversion();
 
-    /// The documents that have passed, which count for the limits of the next.
-    private record Accepted(List<TeamDocument> documents) implements TeamSource {
-        @Override
-        public Optional<Path> lastValidFolder() {
-            return Optional.empty();
-        }
-    }
-
-    /// Prints the verdict on each object.
+    /// The documents that have passed, which count for the limits of the next. Prints the verdict
+    /// on each object.
     ///
     /// @throws CommandException if any is invalid
     List<ObjectDocument> run(Globals globals, boolean withSecrets) throws IOException {
@@ -75,10 +65,13 @@ final class ManifestCheck {
                 convert(Manifests.read(paths, namespace, globals.streams().in()), withSecrets);
         var teams =
                 new TeamConfigs(
-                        new TeamConfigs.Server(routing(), List.of(), scopes()),
+                        new TeamConfigs.Server(
+                                routing(),
+                                List.of(),
+                                ConfigFiles.settings(Optional.ofNullable(tocsin))),
                         RuleSyntax.of(Features.parser(globals.features())),
                         InstantSource.system());
-        var accepted = new Accepted(new ArrayList<>());
+        var accepted = new JoinedFiles.Accepted(new ArrayList<>());
         teams.add(accepted);
         for (ObjectDocument object : objects) {
             TeamDocument document = object.in(Path.of(""));
@@ -119,22 +112,8 @@ final class ManifestCheck {
     }
 
     private AlertmanagerFile.Read routing() {
-        AlertmanagerFile.Read read =
-                base == null
-                        ? ConfigFiles.read(Path.of("alertmanager.yml"), EMPTY_BASE)
-                        : ConfigFiles.read(base, ConfigFiles.text(base));
-        return tocsin == null ? read : read.allowing(tocsin, ConfigFiles.text(tocsin));
-    }
-
-    private Scopes scopes() {
-        if (tocsin == null) {
-            return Scopes.DEFAULT;
-        }
-        var problems = new Problems();
-        Scopes scopes = TocsinFile.read(tocsin, ConfigFiles.text(tocsin), problems).scopes();
-        if (!problems.isEmpty()) {
-            throw new CommandException(problems.report().strip());
-        }
-        return scopes;
+        return base == null
+                ? ConfigFiles.read(Path.of("alertmanager.yml"), EMPTY_BASE)
+                : ConfigFiles.read(base, ConfigFiles.text(base));
     }
 }

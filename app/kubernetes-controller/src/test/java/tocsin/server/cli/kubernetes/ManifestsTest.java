@@ -11,6 +11,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.Scopes;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.labels.Labels;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.routing.Route;
@@ -103,7 +104,7 @@ class ManifestsTest {
                                 CompiledDocument.of(
                                         object.in(Path.of("")),
                                         RuleSyntax.of(ParserOptions.SERVER),
-                                        base.fragments().orElseThrow()))
+                                        TeamRoutesReader.of(base)))
                         .flatMap(document -> document.routing().stream())
                         .toList();
         return base

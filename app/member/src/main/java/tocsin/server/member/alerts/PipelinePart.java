@@ -19,6 +19,7 @@ import tocsin.quota.Limit;
 import tocsin.receipt.internal.Replies;
 import tocsin.server.files.RestoreMarker;
 import tocsin.server.member.cluster.MeshPart;
+import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.Outputs;
@@ -108,13 +109,9 @@ public final class PipelinePart {
 
     /// Recovers the pipeline's state. It sends nothing until it is started.
     public static PipelinePart open(
-            MemberSettings settings,
-            AlertmanagerFile.Read config,
-            OnCallConfig onCall,
-            MeshPart mesh,
-            Environment environment)
+            MemberSettings settings, Configuration first, MeshPart mesh, Environment environment)
             throws StartException {
-        var part = new PipelinePart(settings, config, mesh, environment);
+        var part = new PipelinePart(settings, first.routing(), mesh, environment);
         part.loop.surely(part::recordSilences);
         if (mesh.replication().restoredFrom().isPresent()) {
             // Until then, a restart must keep the backup's expired alerts, so that they are
@@ -124,8 +121,10 @@ public final class PipelinePart {
                     new LogSchema().longestAbsence(),
                     () -> files.execute(() -> endRestore(settings.directory())));
         }
-        if (part.shadow().isPresent() || !onCall.equals(OnCallConfig.NONE)) {
-            part.use(config, onCall);
+        if (part.shadow().isPresent()
+                || !first.onCall().equals(OnCallConfig.NONE)
+                || first.settings().problems().lastResort().isPresent()) {
+            part.use(first);
         }
         return part;
     }
@@ -165,13 +164,15 @@ public final class PipelinePart {
     }
 
     /// Replaces the configuration.
-    public void use(AlertmanagerFile.Read read, OnCallConfig onCall) {
+    public void use(Configuration next) {
+        AlertmanagerFile.Read read = next.routing();
         PipelineConfig observed = outputs.notifiers(read);
         PipelineConfig effective =
                 shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
         loop.ask(
                         () -> {
-                            onCallHost().use(onCall);
+                            onCallHost.use(next.onCall());
+                            onCallHost.use(next.settings().problems());
                             pipeline.use(effective);
                             return read;
                         })

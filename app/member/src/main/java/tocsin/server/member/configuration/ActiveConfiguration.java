@@ -6,11 +6,11 @@ import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.pipeline.internal.problem.LastResort;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.configs.StoredDocuments;
+import tocsin.server.files.JoinedFiles;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
@@ -43,7 +43,7 @@ public final class ActiveConfiguration {
         implied = hasTenants ? Scopes.implied(Scopes.DEFAULT.label()) : Scopes.DEFAULT;
         files = first;
         current = first;
-        ParserOptions syntax = settings.query().syntax();
+        ParserOptions syntax = settings.query().promql().syntax();
         teams =
                 new TeamConfigs(
                         server(first),
@@ -73,12 +73,7 @@ public final class ActiveConfiguration {
     }
 
     private static TeamConfigs.Server server(Configuration files) {
-        return new TeamConfigs.Server(
-                files.routing(),
-                files.rules(),
-                files.own().scopes(),
-                files.own().storages(),
-                files.reach());
+        return new TeamConfigs.Server(files.routing(), files.rules(), files.settings());
     }
 
     /// Replaces the server's files, and returns them with the rules and routes of teams added.
@@ -107,21 +102,7 @@ public final class ActiveConfiguration {
 
     /// The routing that would be in force with these routes of teams.
     public AlertmanagerFile.Read join(AlertmanagerFile.Read server, List<RoutingFragment> ofTeams) {
-        AlertmanagerFile.Read joined = server.withFragments(ofTeams, scopes());
-        return withLastResort(hasTenants ? joined.withTenants(scopes().label()) : joined);
-    }
-
-    private AlertmanagerFile.Read withLastResort(AlertmanagerFile.Read read) {
-        return new AlertmanagerFile.Read(
-                LastResort.addTo(read.pipeline(), files.onCall().problems(), teamLabel()),
-                read.printed(),
-                read.warnings(),
-                read.wording(),
-                read.templates(),
-                read.tracing(),
-                read.eventOutputs(),
-                read.sources(),
-                read.fragments());
+        return JoinedFiles.join(server, ofTeams, scopes(), hasTenants, files.settings().problems());
     }
 
     /// The label that tells teams apart, if there are any.

@@ -4,19 +4,17 @@ import com.google.common.hash.Hashing;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TocsinFile;
-import tocsin.config.internal.CatchUpWait;
-import tocsin.config.internal.PerSource;
-import tocsin.config.internal.SourceTimeout;
+import tocsin.config.internal.Settings;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.files.ServerFiles;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,21 +23,18 @@ import java.util.stream.Stream;
 /// The parsed configuration at one moment.
 ///
 /// @param hash the hash of `alertmanager.yml`, its included files and its variables
-/// @param own `tocsin.yml`
+/// @param settings `tocsin.yml`
 /// @param ruleEngineYaml the equivalent `prometheus.yml`
 /// @param teamFiles the files that `tocsin.yml` gives to teams
-/// @param onCall the escalation steps and schedules
+/// @param onCall the escalation steps and schedules, with those of teams
 /// @param ownText `tocsin.yml` as it was read, with its secrets
 public record Configuration(
         long hash,
         AlertmanagerFile.Read routing,
-        TocsinFile.Read own,
+        Settings settings,
         List<RuleGroupSpec> rules,
         String ruleEngineYaml,
         List<TeamDocument> teamFiles,
-        List<PerSource> perSource,
-        SourceTimeout sourceTimeout,
-        Duration catchUpWait,
         OnCallConfig onCall,
         String ownText) {
     /// Copies the lists.
@@ -48,26 +43,24 @@ public record Configuration(
         teamFiles = List.copyOf(teamFiles);
     }
 
-    /// A configuration without `evaluation.per_source` and `on_call`.
-    public Configuration(
-            long hash,
-            AlertmanagerFile.Read routing,
-            TocsinFile.Read own,
-            List<RuleGroupSpec> rules,
-            String ruleEngineYaml,
-            List<TeamDocument> teamFiles) {
+    /// The configuration of a server's files, without that of teams.
+    ///
+    /// @param settings those of the files, after flags have overridden them
+    public Configuration(long hash, ServerFiles files, Settings settings, String ruleEngineYaml) {
         this(
                 hash,
-                routing,
-                own,
-                rules,
+                files.routing(),
+                settings,
+                files.rules(),
                 ruleEngineYaml,
-                teamFiles,
-                List.of(),
-                SourceTimeout.DEFAULT,
-                CatchUpWait.DEFAULT,
-                OnCallConfig.NONE,
-                "");
+                files.teamFiles(),
+                settings.onCall(),
+                files.own().text());
+    }
+
+    /// The general part of `tocsin.yml`.
+    public TocsinFile.Read own() {
+        return settings.general();
     }
 
     /// 48 bits of a text's digest, so that it fits a gauge.
@@ -97,13 +90,10 @@ public record Configuration(
                 all.teamPolicies().isEmpty()
                         ? merged
                         : merged.with(all.addTeamPolicies(merged.pipeline().outbox())),
-                own,
+                settings,
                 Stream.concat(rules.stream(), teams.groups().stream()).toList(),
                 ruleEngineYaml,
                 teamFiles,
-                perSource,
-                sourceTimeout,
-                catchUpWait,
                 all,
                 ownText);
     }
@@ -112,7 +102,7 @@ public record Configuration(
     public List<RuleGroupSpec> liveRules() {
         return rules.stream()
                 .filter(group -> !group.rules().isEmpty())
-                .filter(group -> own.shadowRules().filter(all -> all.isShadow(group)).isEmpty())
+                .filter(group -> own().shadowRules().filter(all -> all.isShadow(group)).isEmpty())
                 .toList();
     }
 

@@ -1,7 +1,6 @@
 package tocsin.server.member.environment;
 
 import tocsin.pipeline.PipelineSettings;
-import tocsin.promql.parse.ParserOptions;
 import tocsin.server.files.PromqlFlags;
 import tocsin.storage.ha.HaSettings;
 import tocsin.storage.local.StoreSettings;
@@ -76,11 +75,6 @@ public record MemberSettings(
         /// The flags that decide what an expression means.
         public PromqlFlags promql() {
             return new PromqlFlags(lookback, features);
-        }
-
-        /// The parser features that are enabled.
-        public ParserOptions syntax() {
-            return promql().syntax();
         }
     }
 }

@@ -90,7 +90,7 @@ public final class ProblemsPart {
     private static ProblemMonitor.Config monitorConfig(
             ActiveConfiguration config, MemberSettings settings) {
         Configuration current = config.current();
-        ProblemSettings problems = current.onCall().problems();
+        ProblemSettings problems = current.settings().problems();
         boolean hasOwnPipeline = current.own().outgoing().alerting().ownPipeline();
         return new ProblemMonitor.Config(
                 settings.shadowMode() ? problems.releasedOnly() : problems,

@@ -146,7 +146,7 @@ public final class RulesPart {
     /// Applies the loaded settings, and the loaded groups with their copies for each source.
     public void use(Configuration loaded, List<RuleGroupSpec> groups) {
         storages.rulesLoaded(loaded.rules());
-        storages.catchUpWait(loaded.catchUpWait());
+        storages.catchUpWait(loaded.settings().catchUpWait());
         rules.routingLoaded(loaded.hash());
         Predicate<RuleGroupSpec> shadow =
                 group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();

@@ -20,7 +20,6 @@ public final class QueryPart {
     /// The sample limit of all queries together, as a multiple of one query's.
     private static final long SHARE = 4;
 
-    private final ParserOptions syntax;
     private final EngineOptions settings;
     private final Engine.Limits limits;
     private final Engine.Limits ruleLimits;
@@ -32,7 +31,6 @@ public final class QueryPart {
     public QueryPart(
             MemberSettings.Query query, Supplier<TocsinFile.Read> own, Environment environment) {
         MemoryBudget memory = environment.memory();
-        syntax = query.syntax();
         metrics = new EngineMetrics(environment.registry());
         settings = query.promql().engineOptions(() -> own.get().evaluation().interval());
         limits =
@@ -62,12 +60,12 @@ public final class QueryPart {
 
     /// The enabled parser features.
     public ParserOptions language() {
-        return syntax;
+        return settings.parser();
     }
 
     /// Parses an expression, or throws [IllegalArgumentException].
     public Expr parse(String text) {
-        return Parser.parse(text, syntax);
+        return Parser.parse(text, settings.parser());
     }
 
     /// How the member evaluates expressions.

@@ -142,7 +142,7 @@ final class SourceMonitor {
 
     private void follow(Situation at) {
         var wanted = new HashSet<>(at.found().files().keySet());
-        if (at.config().perSource().isEmpty()) {
+        if (at.config().settings().perSource().isEmpty()) {
             wanted.add(Labels.EMPTY);
         }
         at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
@@ -163,7 +163,7 @@ final class SourceMonitor {
     /// Samples that are gone sooner were deleted, which retires their source. A member that is
     /// still copying its peers' samples cannot tell.
     private boolean hasOutlastedItsSamples(Labels source, Situation at) {
-        return at.config().perSource().stream().anyMatch(entry -> entry.allows(source))
+        return at.config().settings().perSource().stream().anyMatch(entry -> entry.allows(source))
                 && alerts.lastSample(source)
                         .filter(last ->
                                 at.completeSince() > last.toEpochMilli()
@@ -174,7 +174,14 @@ final class SourceMonitor {
     /// Without a majority, only the samples of another source show that senders can reach it.
     private boolean isListening(Situation at) {
         Instant recently =
-                at.now().minus(at.config().sourceTimeout().shortest().multipliedBy(3).dividedBy(4));
+                at.now()
+                        .minus(
+                                at.config()
+                                        .settings()
+                                        .sourceTimeout()
+                                        .shortest()
+                                        .multipliedBy(3)
+                                        .dividedBy(4));
         return at.completeSince() != SampleCoverage.NONE
                 && Duration.between(checkedAt, at.now()).abs().compareTo(PAUSE) < 0
                 && at.isInMajority() == wasInMajority
@@ -185,7 +192,7 @@ final class SourceMonitor {
 
     private Status judge(Labels source, SourceActivity activity, Situation at)
             throws SourceException {
-        SourceTimeout setting = at.config().sourceTimeout();
+        SourceTimeout setting = at.config().settings().sourceTimeout();
         Instant now = at.now();
         boolean isWatched =
                 !setting.isOff()
@@ -233,7 +240,7 @@ final class SourceMonitor {
     }
 
     private static boolean isExpected(Labels source, Situation at) {
-        return at.config().perSource().stream()
+        return at.config().settings().perSource().stream()
                 .anyMatch(entry -> entry.expected().contains(source));
     }
 
@@ -247,7 +254,7 @@ final class SourceMonitor {
                     || readers.isRead(source, last, at);
         }
         Optional<Instant> firing = alerts.firingSince(source);
-        Duration timeout = timeout(activity, at.config().sourceTimeout());
+        Duration timeout = timeout(activity, at.config().settings().sourceTimeout());
         boolean isGone =
                 !source.isEmpty()
                         && firing.orElse(activity.heardAt().plus(timeout))

@@ -44,7 +44,7 @@ final class SourceProblems {
     /// Blocks.
     void check(SourceMonitor.Situation at, Map<Labels, SourceMonitor.Status> statuses)
             throws SourceException {
-        var found = new ArrayList<>(unlabelled(at.config().perSource(), at.now()));
+        var found = new ArrayList<>(unlabelled(at.config().settings().perSource(), at.now()));
         at.found().excluded().entrySet().stream()
                 .filter(each ->
                         Optional.ofNullable(statuses.get(each.getKey()))

@@ -60,7 +60,7 @@ final class SourceReaders {
             throws SourceException {
         var selectors = new HashSet<List<Matcher>>();
         for (RuleGroupSpec group : groups) {
-            Optional<PerSource> entry = PerSource.of(at.config().perSource(), group);
+            Optional<PerSource> entry = PerSource.of(at.config().settings().perSource(), group);
             if (entry.isEmpty()) {
                 group.rules().stream()
                         .flatMap(rule ->

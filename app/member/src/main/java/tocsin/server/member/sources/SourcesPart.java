@@ -77,7 +77,10 @@ public final class SourcesPart {
         alerts = new SilentSourceAlerts(with.alerts(), settings.externalUrl());
         monitor =
                 new SourceMonitor(
-                        store, alerts, settings.store().retention(), settings.query().syntax());
+                        store,
+                        alerts,
+                        settings.store().retention(),
+                        settings.query().promql().syntax());
         problems = new SourceProblems(store);
         with.store().sources().judgeBy(monitor::liveness);
         new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());
@@ -91,7 +94,10 @@ public final class SourcesPart {
     /// Searches for sources, and returns the groups to evaluate. Blocks. One thread at a time.
     public List<RuleGroupSpec> expand(Configuration config) {
         List<RuleGroupSpec> groups =
-                sources.expand(config.rules(), config.perSource(), environment.clock().instant());
+                sources.expand(
+                        config.rules(),
+                        config.settings().perSource(),
+                        environment.clock().instant());
         Sources.Found found = sources.found();
         with.store().sources().use(found.exporters(), found.copiedGroups());
         searched = Optional.of(new Searched(config, found));
@@ -133,7 +139,7 @@ public final class SourcesPart {
                                                                 SilentSourceAlerts.NAME)))));
         for (Alert alert : stored.join()) {
             Stream.of(
-                            config.perSource().stream()
+                            config.settings().perSource().stream()
                                     .map(entry -> alert.labels().retain(entry.labels())),
                             sources.found().files().keySet().stream(),
                             Stream.of(Labels.EMPTY))

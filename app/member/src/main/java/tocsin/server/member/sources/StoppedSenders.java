@@ -75,7 +75,7 @@ public final class StoppedSenders implements Detector {
     public List<Problem> find(Instant now)
             throws SourceException, InterruptedException, ExecutionException {
         Configuration current = config.current();
-        if (current.rules().isEmpty() || current.sourceTimeout().isOff()) {
+        if (current.rules().isEmpty() || current.settings().sourceTimeout().isOff()) {
             return List.of();
         }
         var stopped = new ArrayList<Target>();
@@ -88,7 +88,9 @@ public final class StoppedSenders implements Detector {
                             : lastSample(series, now);
             if (last.isPresent() && last.get().toEpochMilli() > from) {
                 var target = new Target(series, series.labels(), last.get());
-                (!StaleMarker.is(buffer.value(0)) && isOverdue(target, current.sourceTimeout(), now)
+                (!StaleMarker.is(buffer.value(0))
+                                        && isOverdue(
+                                                target, current.settings().sourceTimeout(), now)
                                 ? stopped
                                 : others)
                         .add(target);

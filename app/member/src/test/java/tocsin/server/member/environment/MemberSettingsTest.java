@@ -16,6 +16,7 @@ final class MemberSettingsTest {
     private static ParserOptions syntax(String... features) {
         return new MemberSettings.Query(
                         Duration.ofMinutes(5), Duration.ofMinutes(2), 20, 1, 1, 1, Set.of(features))
+                .promql()
                 .syntax();
     }
 

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.TocsinFile;
-import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.config.internal.Sources;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.labels.Labels;
@@ -66,7 +66,12 @@ class SourcesTest {
     }
 
     private static List<Labels> known(Sources sources, String keys, Instant at) {
-        return sources.expand(List.of(GROUP), PerSource.read(OWN, settings(keys)), at).stream()
+        return sources
+                .expand(
+                        List.of(GROUP),
+                        Settings.read(OWN, settings(keys), new Problems()).perSource(),
+                        at)
+                .stream()
                 .map(SourceGroups::sourceOf)
                 .toList();
     }
