@@ -9,6 +9,7 @@
 {{- /* Also here, because `helm template` does not print the notes. */}}
 {{- include "tocsin.groupingWarning" . }}
 {{- include "tocsin.valueWarnings" . }}
+{{- include "tocsin.advisories" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

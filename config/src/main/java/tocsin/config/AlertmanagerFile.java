@@ -301,7 +301,8 @@ public final class AlertmanagerFile {
         Map<String, List<TimeInterval>> intervals = TimeIntervalReader.read(fields);
         List<Receiver> receivers = new ReceiverReader(defaults, fields).read(fields);
         List<InhibitRule> inhibitRules = new InhibitReader(matchers).read(fields);
-        var routes = new RouteReader(matchers, names(receivers), intervals.keySet());
+        var routes =
+                new RouteReader(matchers, names(receivers), intervals, network.rules().clock());
         Optional<Route> route = routes.read(fields);
         fields.done("the configuration");
         if (route.isEmpty() || !problems.isEmpty()) {

@@ -43,15 +43,16 @@ record ConfigDocument(
         var variables =
                 new EnvironmentExpander(
                         environment, within(limit.map(ConfigSources::references)), problems);
-        UnaryOperator<Scalar> expand =
-                Fields.of(top, problems).bool(EXPAND_ENV).orElse(false)
-                        ? variables::expand
-                        : UnaryOperator.identity();
+        boolean expands = Fields.of(top, problems).bool(EXPAND_ENV).orElse(false);
+        UnaryOperator<Scalar> expand = expands ? variables::expand : UnaryOperator.identity();
         var includes =
                 new Includes(file, expand, within(limit.map(ConfigSources::includes)), problems);
         Mapping merged = includes.merge(mapping.without(EXPAND_ENV));
         if (mapping.find(EXPAND_ENV).isEmpty()) {
-            Variables.warnOfUnexpanded(merged, "set expand_env: true", problems);
+            Variables.warnOfUnexpanded(
+                    merged, "write it as ${NAME}, and set expand_env: true", problems);
+        } else if (expands) {
+            Variables.adviseOnOtherForms(merged, problems);
         }
         YamlNode expanded = merged.mapScalars(expand);
         YamlNode printable =

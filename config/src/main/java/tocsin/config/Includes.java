@@ -73,9 +73,7 @@ final class Includes {
     Mapping merge(Mapping top) {
         Mapping merged = top.without(INCLUDE);
         if (top.find("route").orElse(null) instanceof Mapping root) {
-            Mapping route = append(splice(root), ROUTES, include(top));
-            warnOfUnreachable(route);
-            merged = merged.with("route", route);
+            merged = merged.with("route", append(splice(root), ROUTES, include(top)));
         }
         for (Map.Entry<String, List<YamlNode>> section : additions.entrySet()) {
             merged = append(merged, section.getKey(), section.getValue());
@@ -199,28 +197,5 @@ final class Includes {
         items.addAll(more);
         YamlNode at = owner.find(key).orElse(more.getFirst());
         return owner.with(key, new Sequence(at.file(), at.line(), at.path(), items));
-    }
-
-    /// A route without matchers can take the alerts of another team, whose own file looks correct.
-    private void warnOfUnreachable(YamlNode parent) {
-        YamlNode catchAll = null;
-        for (YamlNode route : Fields.of(parent, new Problems()).items(ROUTES)) {
-            if (catchAll != null && !catchAll.file().equals(route.file())) {
-                problems.warn(
-                        route,
-                        "unreachable: the route at %s:%d matches every alert"
-                                .formatted(catchAll.file(), catchAll.line()));
-            } else if (catchAll == null && isCatchAll(Fields.of(route, new Problems()))) {
-                catchAll = route;
-            }
-            warnOfUnreachable(route);
-        }
-    }
-
-    private static boolean isCatchAll(Fields route) {
-        return route.items("matchers").isEmpty()
-                && route.textMap("match").isEmpty()
-                && route.textMap("match_re").isEmpty()
-                && !route.bool("continue").orElse(false);
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// Finds the files that a configuration names in `templates`, in `*_file` fields and in the `files`
@@ -22,6 +23,7 @@ public final class FileUses {
                     "route",
                     "inhibit_rules",
                     "labels",
+                    "external_labels",
                     "details",
                     "payload",
                     "fields",
@@ -48,27 +50,32 @@ public final class FileUses {
     public static Set<String> find(
             Path main, YamlNode top, Predicate<String> permitted, Problems problems) {
         var finder = new FileUses(main.toAbsolutePath(), permitted, problems);
-        finder.visit("", top);
+        visit(
+                "",
+                top,
+                (key, value) -> {
+                    if (key.endsWith("_file") || key.equals("files") || key.equals("templates")) {
+                        finder.add(key, value);
+                    }
+                });
         return finder.uses;
     }
 
-    private void visit(String key, YamlNode node) {
+    /// Passes on each value outside the free-form sections, with the name of its field.
+    static void visit(String key, YamlNode node, BiConsumer<String, Scalar> visitor) {
         switch (node) {
-            case Scalar value -> {
-                if (key.endsWith("_file") || key.equals("files") || key.equals("templates")) {
-                    add(key, value);
-                }
-            }
-            case Sequence list -> list.items().forEach(item -> visit(key, item));
+            case Scalar value -> visitor.accept(key, value);
+            case Sequence list -> list.items().forEach(item -> visit(key, item, visitor));
             case Mapping mapping ->
                     mapping.entries()
                             .forEach((name, entry) -> {
                                 if (HEADERS.contains(key)) {
-                                    visit("header", entry.value());
+                                    visit("header", entry.value(), visitor);
                                 } else if (!FREE_FORM.contains(name)) {
                                     visit(
                                             key.equals("global") ? inReceiver(name) : name,
-                                            entry.value());
+                                            entry.value(),
+                                            visitor);
                                 }
                             });
         }

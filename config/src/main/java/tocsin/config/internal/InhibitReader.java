@@ -1,5 +1,6 @@
 package tocsin.config.internal;
 
+import tocsin.config.lint.internal.InhibitLint;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.MatcherParser;
 import tocsin.yaml.Fields;
@@ -18,7 +19,8 @@ public final class InhibitReader {
 
     public List<InhibitRule> read(Fields top) {
         var rules = new ArrayList<InhibitRule>();
-        for (YamlNode item : top.items("inhibit_rules")) {
+        List<YamlNode> items = top.items("inhibit_rules");
+        for (YamlNode item : items) {
             Fields fields = Fields.of(item, top.problems());
             List<String> equal = fields.texts("equal");
             for (String name : equal) {
@@ -26,6 +28,8 @@ public final class InhibitReader {
                     fields.problem("equal", "invalid label name \"" + name + "\" in equal list");
                 }
             }
+            MatcherFields.checkNames(
+                    fields, "equal", "that label never limits what the rule mutes");
             rules.add(
                     new InhibitRule(
                             fields.text("name", ""),
@@ -34,6 +38,7 @@ public final class InhibitReader {
                             equal));
             fields.done("inhibit_rule");
         }
+        InhibitLint.check(rules, items, top.problems());
         return rules;
     }
 }

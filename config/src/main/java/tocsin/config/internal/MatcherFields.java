@@ -2,6 +2,7 @@ package tocsin.config.internal;
 
 import com.google.re2j.PatternSyntaxException;
 
+import tocsin.config.lint.internal.MatcherLint;
 import tocsin.labels.LabelNames;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -34,7 +35,7 @@ final class MatcherFields {
                 .forEach((name, value) -> {
                     if (isName(fields, equal, name)) {
                         all.add(Matcher.of(MatchType.EQUAL, name, value));
-                        warnOfPasted(fields, equal, name, value);
+                        check(fields, equal, MatchType.EQUAL, name, value);
                     }
                 });
         String regex = prefix + "match_re";
@@ -42,7 +43,7 @@ final class MatcherFields {
                 .forEach((name, value) -> {
                     if (isName(fields, regex, name)) {
                         add(all, fields, regex, name, value);
-                        warnOfPasted(fields, regex, name, value);
+                        check(fields, regex, MatchType.MATCHES, name, value);
                         fields.fields(regex)
                                 .filter(map -> map.node(name).isEmpty())
                                 .ifPresent(map ->
@@ -68,6 +69,10 @@ final class MatcherFields {
         try {
             List<Matcher> matchers = parser.list(scalar.text());
             pasted.ifPresent(cause -> fields.problems().warn(item, cause));
+            for (Matcher matcher : matchers) {
+                MatcherLint.check(matcher.type(), matcher.name(), matcher.value())
+                        .ifPresent(mistake -> fields.problems().advise(item, mistake));
+            }
             return matchers;
         } catch (IllegalArgumentException e) {
             fields.problems()
@@ -76,12 +81,28 @@ final class MatcherFields {
         }
     }
 
-    private static void warnOfPasted(Fields fields, String key, String name, String value) {
-        MatcherParser.suspiciousCharacter(value)
-                .ifPresent(cause ->
-                        fields.fields(key)
-                                .flatMap(map -> map.node(name))
-                                .ifPresent(at -> fields.problems().warn(at, cause)));
+    private static void check(
+            Fields fields, String key, MatchType type, String name, String value) {
+        Optional<YamlNode> at = fields.fields(key).flatMap(map -> map.node(name));
+        if (at.isPresent()) {
+            MatcherParser.suspiciousCharacter(value)
+                    .ifPresent(cause -> fields.problems().warn(at.get(), cause));
+            MatcherLint.check(type, name, value)
+                    .ifPresent(mistake -> fields.problems().advise(at.get(), mistake));
+        }
+    }
+
+    /// Warns of the entries in a list of label names that no alert will have.
+    static void checkNames(Fields fields, String key, String consequence) {
+        if (!(fields.node(key).orElse(null) instanceof YamlNode.Sequence list)) {
+            return;
+        }
+        for (YamlNode item : list.items()) {
+            if (item instanceof YamlNode.Scalar name) {
+                MatcherLint.checkListedName(name.text(), consequence)
+                        .ifPresent(mistake -> fields.problems().advise(item, mistake));
+            }
+        }
     }
 
     /// Whether labels may have this name.

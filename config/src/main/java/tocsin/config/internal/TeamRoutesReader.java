@@ -65,6 +65,11 @@ public final class TeamRoutesReader {
         return new TeamRoutesReader(matchers, network, folder, base, baseWording, other);
     }
 
+    /// The server's configuration, with its included files merged and its variables expanded.
+    public YamlNode serverDocument() {
+        return base;
+    }
+
     /// Whether another reader lets a team use the same parts of the server's environment.
     public boolean allowsTheSame(TeamRoutesReader other, Optional<Scope> team) {
         return allowed(team).equals(other.allowed(team));
@@ -164,7 +169,7 @@ public final class TeamRoutesReader {
         List<Receiver> receivers = receiverReader.read(fields);
         List<InhibitRule> inhibitions = new InhibitReader(matchers).read(fields);
         Set<String> names = receivers.stream().map(Receiver::name).collect(Collectors.toSet());
-        var routes = new RouteReader(matchers, names, intervals.keySet());
+        var routes = new RouteReader(matchers, names, intervals, network.rules().clock());
         Optional<RouteSpec> route =
                 source.standalone()
                         ? routes.read(fields).map(Route::spec)

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Reads `time_intervals` and the older `mute_time_intervals`.
@@ -38,8 +39,17 @@ public final class TimeIntervalReader {
                 top.problems().add(item, "missing name in " + what);
             }
             var intervals = new ArrayList<TimeInterval>();
-            for (YamlNode each : fields.items("time_intervals")) {
-                intervals.add(interval(Fields.of(each, top.problems())));
+            List<YamlNode> periods = fields.items("time_intervals");
+            for (YamlNode period : periods) {
+                Fields ofPeriod = Fields.of(period, top.problems());
+                intervals.add(interval(ofPeriod));
+                if (periods.size() > 1 && ofPeriod.keys().equals(Set.of("location"))) {
+                    top.problems()
+                            .advise(
+                                    period,
+                                    "this dash starts a period without limits, so the interval"
+                                            + " always applies; remove the dash");
+                }
             }
             if (all.put(name, intervals) != null) {
                 fields.problem("name", what + " \"" + name + "\" is not unique");
@@ -52,6 +62,8 @@ public final class TimeIntervalReader {
         return interval(fields, ZoneOffset.UTC);
     }
 
+    /// Reads one period of an interval.
+    ///
     /// @param location applies unless the interval has its own
     public static TimeInterval interval(Fields fields, ZoneId location) {
         var interval =

@@ -12,6 +12,7 @@ public final class Problems {
     private final List<Problem> warnings = new ArrayList<>();
     private final List<Problem> tolerated = new ArrayList<>();
     private final List<Problem> recovered = new ArrayList<>();
+    private final List<Problem> advisories = new ArrayList<>();
 
     /// One problem.
     ///
@@ -73,6 +74,20 @@ public final class Problems {
         warn(new Problem(at.file(), at.line(), at.path(), message));
     }
 
+    /// Adds a warning about something that earlier releases accepted in silence. It is not among
+    /// the [#warnings], so that a strict check still passes.
+    public void advise(YamlNode at, String message) {
+        advisories.add(new Problem(at.file(), at.line(), at.path(), message));
+    }
+
+    /// The warnings added by [#advise], sorted by file and line.
+    public List<Problem> advisories() {
+        return advisories.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Problem::file).thenComparingInt(Problem::line))
+                .toList();
+    }
+
     /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
     /// check, and is only a warning to the server.
     public void tolerate(YamlNode at, String message) {
@@ -100,7 +115,7 @@ public final class Problems {
 
     /// Rewrites the messages collected so far, to remove secrets from them.
     public void redact(UnaryOperator<String> redaction) {
-        for (List<Problem> list : List.of(problems, warnings, tolerated, recovered)) {
+        for (List<Problem> list : List.of(problems, warnings, tolerated, recovered, advisories)) {
             list.replaceAll(each ->
                     new Problem(
                             each.file(),

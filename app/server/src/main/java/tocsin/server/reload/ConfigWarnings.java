@@ -4,12 +4,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.internal.SecretFile;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.files.Verdict;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
+import tocsin.server.teams.TeamConfigs;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,10 @@ public final class ConfigWarnings {
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Configuration judged;
     private List<Verdict.Warning> current = List.of();
+
+    /// The secret files that could not be read at the last load, and have not been readable since.
+    private List<SecretFile> unreadable = List.of();
+
     private Optional<String> labelOfRoles = Optional.empty();
 
     public ConfigWarnings(Options options, ConfigReader reader, ActiveConfiguration config) {
@@ -41,6 +47,8 @@ public final class ConfigWarnings {
         lock.lock();
         try {
             judge(Set.of());
+            unreadable = reader.inForce().secrets();
+            checkSecrets().forEach(warning -> LOG.atWarn().log(warning.text()));
         } finally {
             lock.unlock();
         }
@@ -66,7 +74,7 @@ public final class ConfigWarnings {
             if (judged != config.current()) {
                 judge(Set.copyOf(current));
             }
-            return current;
+            return Stream.concat(checkSecrets().stream(), current.stream()).toList();
         } finally {
             lock.unlock();
         }
@@ -76,18 +84,29 @@ public final class ConfigWarnings {
         Configuration running = config.current();
         ServerFiles files = reader.inForce();
         judged = running;
-        current =
-                Stream.concat(
-                                beyondFiles(files.own()).stream().map(Verdict.Warning::new),
-                                Verdict.of(
-                                        files,
-                                        config.teams().inForce(),
-                                        running.routing().pipeline())
-                                        .stream())
-                        .toList();
+        TeamConfigs.InForce teams = config.teams().inForce();
+        var found = new ArrayList<Verdict.Warning>();
+        beyondFiles(files.own()).forEach(text -> found.add(new Verdict.Warning(text)));
+        found.addAll(Verdict.of(files, teams, running.routing().pipeline()));
+        found.addAll(Verdict.advisories(files, teams));
+        current = found;
         current.stream()
                 .filter(each -> !logged.contains(each))
                 .forEach(each -> LOG.atWarn().log(each.text()));
+    }
+
+    private List<Verdict.Warning> checkSecrets() {
+        var stillUnreadable = new ArrayList<SecretFile>();
+        var warnings = new ArrayList<Verdict.Warning>();
+        for (SecretFile secret : unreadable) {
+            Optional<String> problem = secret.problem();
+            if (problem.isPresent()) {
+                stillUnreadable.add(secret);
+                warnings.add(new Verdict.Warning(problem.get()));
+            }
+        }
+        unreadable = stillUnreadable;
+        return warnings;
     }
 
     private List<String> beyondFiles(OwnFile own) {

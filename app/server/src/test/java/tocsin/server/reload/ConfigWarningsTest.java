@@ -59,6 +59,23 @@ class ConfigWarningsTest {
     }
 
     @Test
+    void aSecretFileIsListedUntilItCanBeRead() throws Exception {
+        try (var site = new Installation(root)) {
+            Path secret = root.resolve("pager.url");
+            site.configure(", {url_file: '" + secret + "'}");
+            Endpoint api = site.tocsin("data");
+            eventually(() -> assertThat(api.get(PROBLEMS)).contains("pager.url", "does not exist"));
+
+            Files.createFile(secret);
+            eventually(() -> assertThat(api.get(PROBLEMS)).contains("is empty"));
+
+            Files.writeString(secret, site.receiverUrl());
+            eventually(() -> assertThat(api.get(PROBLEMS)).doesNotContain("pager.url"));
+            assertThat(site.pages()).isEmpty();
+        }
+    }
+
+    @Test
     void aViewerDoesNotLearnWhichTokenIsAVariable() throws Exception {
         Path web =
                 Files.writeString(

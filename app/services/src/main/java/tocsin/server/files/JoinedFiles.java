@@ -3,6 +3,7 @@ package tocsin.server.files;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
+import tocsin.config.internal.SecretFile;
 import tocsin.config.internal.Settings;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
@@ -106,6 +107,20 @@ public record JoinedFiles(
                                 .map(UnmatchedPattern::text))
                 .flatMap(texts -> texts)
                 .toList();
+    }
+
+    /// The warnings that do not fail a strict check. A missing secret file is not among them,
+    /// because files are often checked on a machine that has no secrets.
+    public List<String> advisories() {
+        var advisories = new ArrayList<String>();
+        Verdict.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
+        for (SecretFile secret : server.secrets()) {
+            SecretFile.State state = secret.state();
+            if (state != SecretFile.State.MISSING) {
+                secret.problem(state).ifPresent(advisories::add);
+            }
+        }
+        return advisories;
     }
 
     /// What is meant to notify a person and cannot.

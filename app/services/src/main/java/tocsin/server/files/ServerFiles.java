@@ -4,6 +4,8 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.Storages;
 import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.SecretFile;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.notify.Receiver;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.TeamDocument;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 /// yet, because their errors do not prevent a start.
 ///
 /// @param warnings the likely mistakes that do not depend on teams; [Verdict] has all
+/// @param advisories those that do not fail a strict check
 /// @param unmatched the patterns that match no file
 public record ServerFiles(
         AlertmanagerFile.Read routing,
@@ -29,6 +32,8 @@ public record ServerFiles(
         List<RuleGroupSpec> rules,
         List<TeamDocument> teamFiles,
         List<String> warnings,
+        List<String> advisories,
+        List<SecretFile> secrets,
         List<UnmatchedPattern> unmatched) {
     /// Reads `alertmanager.yml`, and checks it and the rules against `tocsin.yml`. Empty if there
     /// are problems.
@@ -58,6 +63,15 @@ public record ServerFiles(
         }
         var warnings = new ArrayList<>(routing.get().warnings());
         problems.warnings().stream().skip(known).forEach(each -> warnings.add(each.toString()));
+        var secrets =
+                new ArrayList<>(
+                        SecretFile.in(
+                                file,
+                                TeamRoutesReader.of(routing.get()).serverDocument(),
+                                problems));
+        own.path()
+                .ifPresent(path ->
+                        secrets.addAll(SecretFile.in(path, own.settings().document(), problems)));
         return Optional.of(
                 new ServerFiles(
                         routing.get(),
@@ -65,6 +79,8 @@ public record ServerFiles(
                         rules,
                         ofTeams,
                         warnings,
+                        problems.advisories().stream().map(String::valueOf).toList(),
+                        secrets,
                         UnmatchedPattern.among(
                                 Stream.concat(
                                                 ruleGlobs.stream(),

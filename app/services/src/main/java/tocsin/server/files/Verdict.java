@@ -65,6 +65,18 @@ public final class Verdict {
         return verdict.warnings.stream().distinct().toList();
     }
 
+    /// The warnings that do not fail a strict check, because earlier releases did not give them.
+    public static List<Warning> advisories(ServerFiles files, TeamConfigs.InForce teams) {
+        var advisories = new ArrayList<Warning>();
+        files.advisories().forEach(text -> advisories.add(new Warning(text)));
+        for (CompiledDocument document : teams.documents()) {
+            document.advisories()
+                    .forEach(
+                            text -> advisories.add(new Warning(text, document.document().owner())));
+        }
+        return advisories;
+    }
+
     /// Warns if the roles of the web configuration tell teams apart by another label.
     public static Optional<String> ofScopes(Scopes teams, Optional<String> labelOfRoles) {
         return labelOfRoles

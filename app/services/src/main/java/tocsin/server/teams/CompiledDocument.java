@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /// @param errors one line for each; empty if it is valid
 /// @param recovered the errors of the YAML documents that were skipped
 /// @param warnings these, and other likely mistakes
+/// @param advisories the likely mistakes that do not fail a strict check
 /// @param bytes the size of its text
 public record CompiledDocument(
         TeamDocument document,
@@ -34,6 +35,7 @@ public record CompiledDocument(
         String errors,
         List<String> recovered,
         List<String> warnings,
+        List<String> advisories,
         long bytes) {
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
 
@@ -66,6 +68,7 @@ public record CompiledDocument(
                                                     .map(text -> document.id() + ": " + text)
                                                     .stream())
                                     .toList(),
+                            problems.advisories().stream().map(String::valueOf).toList(),
                             document.bytes())
                     : invalid(document, problems.report().strip());
         } catch (RejectedExecutionException e) {
@@ -80,6 +83,7 @@ public record CompiledDocument(
                 Optional.empty(),
                 OnCallConfig.NONE,
                 errors,
+                List.of(),
                 List.of(),
                 List.of(),
                 0);

@@ -16,6 +16,8 @@ public final class Variables {
             "write its value, or put a secret in a file and name that in the key that ends in"
                     + " _file";
 
+    private static final String NOT_EXPANDED = "the variable is not expanded, and stays as text; ";
+
     /// The forms of shells, Kubernetes and vmalert. A password may well contain the bare form.
     private static final Pattern ANY =
             Pattern.compile(
@@ -32,28 +34,34 @@ public final class Variables {
     /// Warns of each value that seems to expect a variable. It is not quoted, since it may now be a
     /// password.
     public static void warnOfUnexpanded(YamlNode node, String advice, Problems problems) {
-        warn(node, "", advice, problems);
+        find(node, "", value -> problems.warn(value, NOT_EXPANDED + advice));
+    }
+
+    /// The same for a file with `expand_env`, which expands only `${NAME}`.
+    public static void adviseOnOtherForms(YamlNode node, Problems problems) {
+        YamlNode withoutExpanded =
+                node.mapScalars(value -> value.withText(value.text().replaceAll("\\$+\\{", "{")));
+        find(
+                withoutExpanded,
+                "",
+                value -> problems.advise(value, NOT_EXPANDED + "write it as ${NAME}"));
     }
 
     /// @param regex that of the same relabeling step, whose named groups look like variables
-    private static void warn(YamlNode node, String regex, String advice, Problems problems) {
+    private static void find(YamlNode node, String regex, Consumer<YamlNode> found) {
         switch (node) {
             case YamlNode.Scalar value -> {
                 if (hasVariable(value.text(), regex)) {
-                    problems.warn(
-                            value, "the variable is not expanded, and stays as text; " + advice);
+                    found.accept(value);
                 }
             }
-            case YamlNode.Sequence list ->
-                    list.items().forEach(item -> warn(item, regex, advice, problems));
+            case YamlNode.Sequence list -> list.items().forEach(item -> find(item, regex, found));
             case YamlNode.Mapping mapping -> {
                 String own =
-                        mapping.find("regex").orElse(mapping) instanceof YamlNode.Scalar found
-                                ? found.text()
+                        mapping.find("regex").orElse(mapping) instanceof YamlNode.Scalar text
+                                ? text.text()
                                 : "";
-                mapping.entries()
-                        .values()
-                        .forEach(entry -> warn(entry.value(), own, advice, problems));
+                mapping.entries().values().forEach(entry -> find(entry.value(), own, found));
             }
         }
     }

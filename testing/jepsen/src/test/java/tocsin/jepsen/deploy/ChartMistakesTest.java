@@ -166,4 +166,31 @@ class ChartMistakesTest {
         assertThatThrownBy(() -> manifest(with("backup.keep", "\"30\"").put("strictValues", true)))
                 .hasMessageContaining("backup.keep");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+resources: {limits: {memory: 128Mi}} | memory is 128Mi
+resources: {limits: {memory: 0.1G}} | memory is 0.1G
+javaOptions: -Xms256m -Xmx2g | heap of -Xmx2g does not fit
+extraEnv: [{name: TOCSIN_JAVA_OPTS, value: -Xmx1024M}] | heap of -Xmx1024M
+alertmanager: {global: {slack_api_url_file: /etc/slack/url}} | /etc/slack/url in slack_api_url_file
+alertmanager: {global: {slack_api_url_file: /etc/tocsin/url}} | no volume is mounted there
+resources: {limits: {memory: 256Mi}} |
+resources: {limits: null}, javaOptions: -Xmx2g |
+javaOptions: -Xmx2g -Xmx600m |
+alertmanager: {global: {slack_api_url_file: /vault/secrets/url}}, podAnnotations: {vault.hashicorp.com/agent-inject: "true"} |
+alertmanager: {global: {slack_api_url_file: /etc/slack/url}}, extraVolumes: [{name: s, emptyDir: {}}], extraVolumeMounts: [{name: s, mountPath: /etc/slack/}] |
+""")
+    void whatCannotWorkGetsAnAdvisoryThatPassesAStrictRendering(String values, String advisory)
+            throws IOException {
+        String manifest = manifest(parse("{strictValues: true, " + values + "}"));
+        if (advisory == null) {
+            assertThat(manifest).doesNotContain("advisory");
+        } else {
+            assertThat(manifest).contains("# WARNING (advisory): ", advisory);
+        }
+    }
 }

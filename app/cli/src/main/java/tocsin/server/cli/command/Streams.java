@@ -17,4 +17,9 @@ public record Streams(InputStream in, PrintStream out, PrintStream err) {
     public void warn(List<?> warnings) {
         warnings.forEach(warning -> err.print("WARNING: " + warning + "\n"));
     }
+
+    /// Prints warnings that do not fail `--strict`.
+    public void advise(List<?> advisories) {
+        advisories.forEach(advisory -> err.print("WARNING (advisory): " + advisory + "\n"));
+    }
 }

@@ -84,6 +84,13 @@ public final class CheckConfig implements Callable<Integer> {
             description = "Fail on warnings, such as a step that reaches nobody.")
     boolean strict;
 
+    @Option(
+            names = "--fail-on-advisory",
+            description =
+                    "Fail on the warnings that --strict lets pass, such as a route that no alert"
+                            + " reaches.")
+    boolean failOnAdvisory;
+
     @Parameters(
             arity = "0..*",
             description =
@@ -156,8 +163,15 @@ public final class CheckConfig implements Callable<Integer> {
         if (!problems.isEmpty()) {
             return failed(file, problems.report().strip());
         }
+        List<String> advisories = all.advisories();
+        globals.streams().advise(advisories);
         if (!warn(file, warnings(file, text, all))) {
             return false;
+        }
+        if (failOnAdvisory && !advisories.isEmpty()) {
+            return failed(
+                    file,
+                    advisories.size() + " advisory warning(s), and --fail-on-advisory is set");
         }
         AlertmanagerFile.Read read = all.server().routing();
         PrintStream out = globals.streams().out();
@@ -184,6 +198,7 @@ public final class CheckConfig implements Callable<Integer> {
         }
         // Scripts may compare the output with amtool's.
         if (spec == null || !spec.root().name().equals("amtool")) {
+            UnusedNotes.of(file, all).forEach(line -> out.print(line + "\n"));
             LayoutNotes.of(read.pipeline().receivers()).forEach(line -> out.print(line + "\n"));
             AlarmForecast.of(all).forEach(line -> out.print(line + "\n"));
         }

@@ -77,6 +77,9 @@ public final class CheckTeamRoutes implements Callable<Integer> {
                     reader.readInheriting(source, ConfigFiles.text(file), problems).isPresent();
             problems.warnings()
                     .forEach(each -> globals.streams().err().println("WARNING: " + each));
+            if (valid) {
+                globals.streams().advise(problems.advisories());
+            }
             globals.streams().out().println(valid ? file + ": valid" : problems.report().strip());
             failures += valid ? 0 : 1;
         }

@@ -12,6 +12,7 @@ import tocsin.server.cli.CliRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -188,5 +189,92 @@ final class CheckConfigTest {
                 .contains(
                         "slack_configs of \"a\", \"b\", text replaces the list of alerts, and title"
                                 + " the heading");
+    }
+
+    @Test
+    void anAdvisoryFailsOnlyWithItsOwnFlag() throws IOException {
+        CliRun strict =
+                check(
+                        "route: {receiver: pager}",
+                        "route: {receiver: pager, routes: [{}, {receiver: phone}]}",
+                        true);
+        assertThat(strict.status()).isZero();
+        assertThat(strict.err()).contains("WARNING (advisory): ", "unreachable");
+
+        assertThat(
+                        CliRun.of(
+                                        "check-config",
+                                        folder.resolve("alertmanager.yml").toString(),
+                                        "--fail-on-advisory")
+                                .status())
+                .isOne();
+    }
+
+    @Test
+    void theRoutesOfTeamsGetAdvisoriesToo() throws IOException {
+        assertThat(
+                        check(
+                                        "{receiver: chat},",
+                                        "{receiver: chat, routes: [{matchers: [a=b, a=c]}]},",
+                                        true)
+                                .err())
+                .contains("shop.yml:1", "unreachable");
+    }
+
+    @Test
+    void whatNothingUsesIsOnlyANote() throws IOException {
+        assertThat(check("", "", true).out())
+                .doesNotContain("gets no alerts")
+                .contains("absent.url\" does not exist");
+        Files.writeString(
+                folder.resolve("alertmanager.yml"),
+                "time_intervals: [{name: night}]",
+                StandardOpenOption.APPEND);
+
+        CliRun alone =
+                CliRun.of(
+                        "check-config",
+                        folder.resolve("alertmanager.yml").toString(),
+                        "--strict",
+                        "--fail-on-advisory");
+
+        assertThat(alone.status()).isZero();
+        assertThat(alone.out())
+                .contains(
+                        "tocsin.yml was not checked",
+                        "alertmanager.yml:4: receiver \"phone\" gets no alerts",
+                        "time interval \"night\" has no effect");
+    }
+
+    @Test
+    void aPagerThatGetsNothingIsNoted() throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("a.yml"),
+                        """
+                        route: {receiver: main, routes: [{receiver: oncall, continue: true}]}
+                        receivers: [{name: oncall}, {name: main, pagerduty_configs: [{routing_key: <secret>}]}]
+                        """);
+        CliRun ran = CliRun.of("check-config", file.toString(), "--strict");
+        assertThat(ran.status()).isZero();
+        assertThat(ran.out()).contains("\"oncall\" has no integration", "\"main\" gets no alerts");
+        assertThat(ran.err()).contains("placeholder");
+    }
+
+    @Test
+    void aSecretInThePlaceOfItsFileIsNotPrinted() throws IOException {
+        CliRun ran = check("absent.url", "'https://hooks.example.com/T0/s3cret'", true);
+        assertThat(ran.out() + ran.err()).contains("remove _file").doesNotContain("s3cret");
+    }
+
+    @Test
+    void aPathInThePlaceOfItsSecretGetsAnAdvisory() throws IOException {
+        assertThat(
+                        check(
+                                        "webhook_configs: [{url_file: absent.url}]",
+                                        "pagerduty_configs: [{routing_key: /etc/pager/key}]",
+                                        true)
+                                .err())
+                .contains("looks like a path");
     }
 }

@@ -16,6 +16,7 @@ import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
 import tocsin.server.files.JoinedFiles;
 import tocsin.server.kubernetes.ObjectDocument;
+import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 
@@ -75,7 +76,11 @@ final class ManifestCheck {
         teams.add(accepted);
         for (ObjectDocument object : objects) {
             TeamDocument document = object.in(Path.of(""));
-            Optional<String> errors = teams.check(teams.compile(document));
+            CompiledDocument compiled = teams.compile(document);
+            compiled.advisories()
+                    .forEach(text ->
+                            globals.streams().advise(List.of(object.describe(document, text))));
+            Optional<String> errors = teams.check(compiled);
             if (errors.isEmpty()) {
                 accepted.documents().add(document);
             }
