@@ -132,6 +132,7 @@ class AdvisoriesTest {
 {source_matchers: [a=b, a=c], target_matchers: [c=d]} # mutes nothing
 {source_match: {severity: warning}, target_match: {severity: critical}, equal: [x]} # swap source and target
 {source_matchers: [a=b], target_matchers: [c=d], equal: ['x, y']} # item of its own
+{source_match: {severity: critical}, target_match: {severity: warning}} # without equal
 {source_matchers: [alertname=Maintenance]}, {target_matchers: [alertname=InfoInhibitor]} #
 {source_matchers: [a=b], target_matchers: [c=d], equal: [a]}, {target_matchers: [c=e]} #
 """)

@@ -105,6 +105,15 @@ public final class InhibitLint {
                     "less severe alerts will mute critical ones, since the source mutes the target;"
                             + " swap source and target");
         }
+        if (rule.equal().isEmpty()
+                && source.matchers().size() == 1
+                && target.matchers().size() == 1
+                && hasOnlySeverities(source, "critical")
+                && hasOnlySeverities(target, "warning", "info")) {
+            return Optional.of(
+                    "without equal, one critical alert anywhere mutes all the less severe ones; add"
+                        + " the labels that both must share, such as equal: [alertname, instance]");
+        }
         return Optional.empty();
     }
 
