@@ -232,7 +232,7 @@ final class DeliveryEventRecorder {
         }
         String doubt =
                 failure.kind() == SendFailure.Kind.UNKNOWN_OUTCOME
-                        ? "; the receiver may have accepted it"
+                        ? Detail.Failed.MAY_HAVE_ARRIVED
                         : "";
         var detail =
                 new Detail.Failed(

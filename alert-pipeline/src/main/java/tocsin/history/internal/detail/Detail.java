@@ -224,5 +224,14 @@ public sealed interface Detail extends Description {
     /// @param text has the provider's reply, which can quote any alert of the notification
     /// @param permanent whether the receiver rejected the notification
     /// @param shadow whether shadow mode put it off, so that no receiver was contacted
-    record Failed(String text, boolean permanent, boolean shadow) implements Detail {}
+    record Failed(String text, boolean permanent, boolean shadow) implements Detail {
+        /// Ends the text of an attempt whose outcome is unknown. The stored format has no field for
+        /// that, so these words must not change.
+        public static final String MAY_HAVE_ARRIVED = "; the receiver may have accepted it";
+
+        /// Whether the receiver may have accepted the request, so that a retry may be a duplicate.
+        public boolean mayHaveArrived() {
+            return text.endsWith(MAY_HAVE_ARRIVED);
+        }
+    }
 }

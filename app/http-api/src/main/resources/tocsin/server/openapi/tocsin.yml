@@ -312,6 +312,7 @@ paths:
       parameters:
         - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}, example: [alertname=DiskFull]}
         - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: receiver, in: query, description: "A receiver's name, to explain what it got in the last 24 hours", schema: {type: string}}
         - {name: at, in: query, description: "A past time: RFC 3339, a local time, or a duration before now", schema: {type: string}}
         - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
       responses:

@@ -81,6 +81,14 @@ public record AlertReport(
         return causes().stream().map(Finding::weight).findFirst().orElse(Weight.NONE);
     }
 
+    /// What the verdict says of several notifications, or of a missing second one.
+    Optional<String> sequence() {
+        return causes().stream()
+                .filter(cause -> cause.weight() == Weight.SEQUENCE)
+                .map(Finding::clause)
+                .findFirst();
+    }
+
     /// The verdict without its ordinary causes, for a page that draws those.
     public String headline() {
         return weight() == Weight.ORDINARY ? outcome : verdict();

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 /// @param notes facts that may matter, such as a failed reload
 /// @param warnings the reasons that the answer may be incomplete
 /// @param suggestions similar alert names, if nothing matches
+/// @param ofReceiver the verdict, if the question was about a receiver
 public record ExplainReport(
         Instant at,
         List<RuleReport> rules,
@@ -38,9 +39,36 @@ public record ExplainReport(
         boolean more,
         List<Cause> notes,
         List<String> warnings,
-        List<String> suggestions) {
+        List<String> suggestions,
+        Optional<Cause> ofReceiver) {
     /// How long an alert that has ended is part of its rule's verdict.
     private static final Duration RECENT_ALERT = Duration.ofHours(1);
+
+    /// The answer to a question about alerts.
+    public ExplainReport(
+            Instant at,
+            List<RuleReport> rules,
+            List<AlertReport> alerts,
+            int dropped,
+            Optional<Cause> unlisted,
+            Optional<Cause> heartbeat,
+            boolean more,
+            List<Cause> notes,
+            List<String> warnings,
+            List<String> suggestions) {
+        this(
+                at,
+                rules,
+                alerts,
+                dropped,
+                unlisted,
+                heartbeat,
+                more,
+                notes,
+                warnings,
+                suggestions,
+                Optional.empty());
+    }
 
     public boolean isEmpty() {
         return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty() && heartbeat.isEmpty();
@@ -96,7 +124,48 @@ public record ExplainReport(
                 .toList();
     }
 
+    /// A count of alerts, or the state of their rule, must not hide the sequence that they form.
     private Cause cause() {
+        if (ofReceiver.isPresent()) {
+            return ofReceiver.get();
+        }
+        Cause outcome = outcome();
+        return alerts.stream()
+                .filter(alert -> alert.changedWithin(RECENT_ALERT, at))
+                .flatMap(alert -> alert.sequence().stream())
+                .findFirst()
+                .filter(clause -> !outcome.text().contains(clause))
+                .map(outcome::and)
+                .orElse(outcome);
+    }
+
+    /// A copy that answers a question about a receiver.
+    ExplainReport answering(Cause answer) {
+        return new ExplainReport(
+                at,
+                rules,
+                alerts,
+                dropped,
+                unlisted,
+                heartbeat,
+                more,
+                notes,
+                warnings,
+                suggestions,
+                Optional.of(answer));
+    }
+
+    /// A copy whose verdict is on the alerts of one name.
+    ExplainReport about(String alertName) {
+        List<AlertReport> named =
+                alerts.stream()
+                        .filter(alert -> alert.labels().get(Labels.ALERT_NAME).equals(alertName))
+                        .toList();
+        return new ExplainReport(
+                at, rules, named, dropped, unlisted, heartbeat, more, notes, warnings, suggestions);
+    }
+
+    private Cause outcome() {
         List<Cause> counted = counted();
         if (counted.size() > dropped) {
             return summarize(counted);
@@ -155,7 +224,8 @@ public record ExplainReport(
 
     /// That the condition is false again says less than what became of the notifications.
     private static Cause afterSent(Cause rule, AlertReport last) {
-        return rule.reason() == Reason.CONDITION_FALSE && last.weight() == Weight.DECISIVE
+        return rule.reason() == Reason.CONDITION_FALSE
+                        && last.weight().compareTo(Weight.DECISIVE) <= 0
                 ? new Cause(rule.reason(), last.verdict())
                 : rule.and("its last alert was " + asClause(last.outcome()));
     }

@@ -19,6 +19,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.explain.path.PathTracer;
 import tocsin.server.explain.path.SimilarNames;
 import tocsin.server.explain.path.TracedAlert;
+import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,16 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     /// What can still delay or stop the notification of an alert that has ended.
     private static final Set<Reason> IN_OUTBOX =
             EnumSet.range(Reason.QUEUED, Reason.OUTBOX_DROPPED);
+
+    /// Explains by `receiver` if that parameter is set, and otherwise by `filter` alone.
+    ///
+    /// @throws IllegalArgumentException if a parameter is invalid
+    public ExplainReport explain(Parameters question) throws InterruptedException {
+        String receiver = question.text("receiver");
+        return receiver.isEmpty()
+                ? explain(question.matchers(), question.time("at"))
+                : forRequest().explainReceiver(receiver, question.matchers(), question.time("at"));
+    }
 
     /// Explains one alert.
     ///
@@ -173,6 +184,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         heartbeat.ifPresent(notes::remove);
         boolean isUnknown = found.isEmpty() && alerts.isEmpty() && heartbeat.isEmpty();
         List<String> suggestions = isUnknown ? suggestions(matchers) : List.of();
+        if (isUnknown) {
+            receiverHint(matchers).ifPresent(notes::add);
+        }
         if (isUnknown && unlisted.isEmpty() && suggestions.isEmpty() && notes.isEmpty()) {
             external.note().ifPresent(notes::add);
         }
@@ -187,6 +201,64 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 notes,
                 warnings,
                 suggestions);
+    }
+
+    /// Explains what a receiver got in the day before a time, beginning with the alert that it got
+    /// most often.
+    ///
+    /// @param matchers select among its alerts; can be empty
+    private ExplainReport explainReceiver(
+            String receiver, List<Matcher> matchers, Optional<Instant> at)
+            throws InterruptedException {
+        List<String> warnings = synchronize(at);
+        var activity = new ReceiverActivity(source, receiver, matchers, at);
+        List<Fingerprint> ids = activity.alerts();
+        if (ids.isEmpty() && !matchers.isEmpty()) {
+            ExplainReport elsewhere = explainAll(matchers, at);
+            return elsewhere.answering(
+                    new Cause(
+                            elsewhere.reason(),
+                            activity.idle().text() + ". " + elsewhere.verdict()));
+        }
+        InputDiagnosis input = input(at);
+        List<AlertReport> alerts = reports(ids, at, tracer(input, at));
+        var report =
+                new ExplainReport(
+                        input.rejections().at(),
+                        List.of(),
+                        alerts,
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        ids.size() > MAX_ALERTS,
+                        notes(input, List.of(), alerts, at),
+                        warnings,
+                        List.of());
+        if (alerts.isEmpty()) {
+            return report.answering(activity.idle());
+        }
+        String name = alerts.getFirst().labels().get(Labels.ALERT_NAME);
+        ExplainReport first = report.about(name);
+        return report.answering(
+                new Cause(
+                        first.reason(),
+                        "%s. %s: %s"
+                                .formatted(activity.summary(), Words.cut(name), first.verdict())));
+    }
+
+    /// The advice for a question that names a receiver as if it were an alert.
+    private Optional<Cause> receiverHint(List<Matcher> matchers) {
+        Set<String> receivers =
+                source.running(Optional.empty())
+                        .filter(config -> config.scope().isEmpty())
+                        .map(config -> config.reach().names())
+                        .orElse(Set.of());
+        return Expressions.required(matchers, Labels.ALERT_NAME)
+                .filter(receivers::contains)
+                .map(name ->
+                        new Cause(
+                                Reason.UNKNOWN,
+                                "A receiver has this name; ask with --receiver=" + name));
     }
 
     private Optional<PathTracer> tracer(InputDiagnosis input, Optional<Instant> at) {

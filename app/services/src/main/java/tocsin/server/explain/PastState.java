@@ -21,11 +21,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Reconstructs from an alert's events what had happened to its latest occurrence.
@@ -50,6 +52,12 @@ final class PastState {
     private final Map<Destination, Event> muting = new LinkedHashMap<>();
 
     private final Instant now;
+
+    /// Where the last notification had the alert as firing, even if that was an earlier occurrence.
+    private final Set<Destination> open = new HashSet<>();
+
+    /// For each status that says "not sent yet", what it becomes once the alert has ended.
+    private final Map<DeliveryStatus, DeliveryStatus> ifEnded = new HashMap<>();
 
     /// When the alert last joined each of its groups.
     private final Map<Destination, Event> groups = new LinkedHashMap<>();
@@ -138,7 +146,7 @@ final class PastState {
                     muting.remove(route);
                     statuses.put(
                             destination,
-                            DeliveryStatus.waiting(
+                            waiting(
                                     Reason.SENDING,
                                     "a request to %s has had no reply since %s"
                                             .formatted(event.receiverName(), time(event.at()))));
@@ -162,16 +170,32 @@ final class PastState {
                     destination,
                     DeliveryStatus.notSent(reason, event.detail()),
                     PastState::unlessSent);
+        } else if (end.isEmpty()
+                && event.description() instanceof Detail.Note
+                && reason == Reason.UNKNOWN
+                && open.contains(destination)) {
+            // The flush found nothing new: the earlier notification stands for this occurrence too.
+            muting.remove(route);
+            Event page = Objects.requireNonNull(pages.get(destination));
+            statuses.putIfAbsent(destination, DeliveryStatus.sent(page.receiverName(), page.at()));
         } else if (end.isEmpty()) {
             muting.remove(route);
             statuses.putIfAbsent(
                     destination,
-                    DeliveryStatus.waiting(
+                    waiting(
                             reason,
                             reason == Reason.QUEUED
                                     ? "queued for " + event.receiverName()
                                     : names.describe(event)));
         }
+    }
+
+    private DeliveryStatus waiting(Reason reason, String text) {
+        DeliveryStatus status = DeliveryStatus.waiting(reason, text);
+        ifEnded.put(
+                status,
+                new DeliveryStatus(status.rank(), "Not sent while it fired: " + text, "", reason));
+        return status;
     }
 
     private static DeliveryStatus unlessSent(DeliveryStatus before, DeliveryStatus next) {
@@ -239,6 +263,7 @@ final class PastState {
                 event.data() instanceof EventData.Sent
                         ? event.firing().contains(alert)
                         : end.isEmpty();
+        open.remove(destination);
         if (Detail.Sent.isShadow(event.description())) {
             if (asFiring || recovered) {
                 statuses.put(
@@ -251,6 +276,7 @@ final class PastState {
                     PastState::unlessSent);
         } else if (asFiring) {
             pages.put(destination, event);
+            open.add(destination);
             statuses.put(destination, DeliveryStatus.sent(event.receiverName(), event.at()));
         } else if ((recovered || !statuses.containsKey(destination))
                 && !(event.description() instanceof Detail.Sent sent
@@ -304,6 +330,9 @@ final class PastState {
                     "Rejected at " + time(event.at()) + ": " + event.detail());
         }
         List<DeliveryStatus> all = withSendsJoined();
+        if (end.isPresent()) {
+            all.replaceAll(status -> ifEnded.getOrDefault(status, status));
+        }
         muting.forEach((route, event) -> {
             // After the end there is no repeat to stop.
             if (!wasSent(route) || end.filter(last -> last.at().isBefore(event.at())).isEmpty()) {

@@ -61,12 +61,17 @@ record ScopedEvent(Event event, List<Fingerprint> alerts, Predicate<Fingerprint>
                     new Detail.IncidentSkipped(
                             reason, Detail.IncidentSkipped.summary(reason), origin);
             case Detail.Sent sent -> sent(sent);
-            case Detail.Failed(_, boolean permanent, boolean shadow) ->
+            case Detail.Failed failed ->
                     isShared()
                             ? new Detail.Failed(
-                                    DeliveryStats.Failure.of(event).reason() + ", " + SHARED,
-                                    permanent,
-                                    shadow)
+                                    DeliveryStats.Failure.of(event).reason()
+                                            + ", "
+                                            + SHARED
+                                            + (failed.mayHaveArrived()
+                                                    ? Detail.Failed.MAY_HAVE_ARRIVED
+                                                    : ""),
+                                    failed.permanent(),
+                                    failed.shadow())
                             : detail;
             case Detail.Unknown _ -> new Detail.Note(HIDDEN);
         };

@@ -7,7 +7,9 @@ import tocsin.server.explain.path.Stage;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /// Chooses what a verdict says after an alert's outcome.
 ///
@@ -16,6 +18,20 @@ import java.util.List;
 /// the sentence stays short. Ordinary findings are taken only if nothing is unusual.
 final class Verdicts {
     private static final int MAX_WORDS = 28;
+
+    /// The outcomes that no mistake or muting has caused, and which a sequence can therefore
+    /// explain.
+    private static final Set<Reason> UNHINDERED =
+            EnumSet.of(
+                    Reason.SENT,
+                    Reason.RESOLUTION_SENT,
+                    Reason.GROUP_WAIT,
+                    Reason.GROUP_INTERVAL,
+                    Reason.ENDED_BEFORE_FLUSH,
+                    Reason.QUEUED,
+                    Reason.SENDING,
+                    Reason.DELIVERY_RETRYING,
+                    Reason.UNKNOWN);
 
     private Verdicts() {}
 
@@ -62,6 +78,9 @@ final class Verdicts {
         Stage stage = finding.stage();
         boolean mutes = stage == Stage.MUTING && finding.kind() == Finding.Kind.DECISION;
         boolean isStale = finding.kind() == Finding.Kind.DIFFERENCE;
+        if (finding.weight() == Weight.SEQUENCE) {
+            return UNHINDERED.contains(outcome);
+        }
         return switch (outcome) {
             case SENT -> true;
             case NO_INTEGRATIONS -> stage == Stage.ROUTE;

@@ -17,9 +17,11 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
+import tocsin.server.cli.output.TerminalStream;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -53,6 +55,12 @@ public final class Explain implements Callable<Integer> {
             description = "Time zone of --at and of the output.")
     String zone = "Local";
 
+    @Option(
+            names = "--receiver",
+            description =
+                    "Explain what this receiver got in 24 hours. Matchers select among its alerts.")
+    Optional<String> receiver = Optional.empty();
+
     @Parameters(arity = "0..*", description = "An alert name and matchers, or a fingerprint.")
     List<String> alerts = List.of();
 
@@ -62,13 +70,18 @@ public final class Explain implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (alerts.isEmpty()) {
-            throw new CommandException("expected an alert name, matchers or a fingerprint");
+        if (alerts.isEmpty() && receiver.isEmpty()) {
+            throw new CommandException(
+                    "expected an alert name, matchers or a fingerprint, or --receiver");
         }
         var out = new ReportPrinter(globals, zone);
         var query = new ArrayList<>(AlertSelection.parameters(alerts, globals));
         at.ifPresent(time -> query.add(out.parameter("at", time)));
-        JsonNode report = globals.own().get("/explain" + QueryString.of(query));
+        receiver.ifPresent(name -> query.add(Map.entry("receiver", name)));
+        JsonNode report = globals.own().search("/explain" + QueryString.of(query));
+        if (report.has("error")) {
+            return nothingFound(report, out);
+        }
         List<JsonNode> found =
                 report.has("alerts") ? Output.list(report.path("alerts")) : List.of(report);
         if (globals.wantsJson()) {
@@ -81,6 +94,17 @@ public final class Explain implements Callable<Integer> {
                 .lines(found)
                 .forEach(line -> globals.streams().out().print(line + "\n"));
         return 0;
+    }
+
+    /// That nothing matches is an answer too. Scripts still get a failure, and no JSON.
+    private int nothingFound(JsonNode report, ReportPrinter out) {
+        if (globals.wantsJson()) {
+            throw new CommandException(report.path("error").asText());
+        }
+        globals.streams()
+                .out()
+                .print(TerminalStream.oneLine(out.local(report.path("error").asText())) + "\n");
+        return 1;
     }
 
     /// One element for each alert, with the rules and warnings. Without alerts, the report itself.

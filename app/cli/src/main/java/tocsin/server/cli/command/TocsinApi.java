@@ -32,6 +32,22 @@ public final class TocsinApi {
                 : json(response);
     }
 
+    /// Reads a route whose 404 has a `verdict` on why nothing matches, and returns that body too.
+    public JsonNode search(String path) {
+        Response response = http.get(BASE + path);
+        if (response.status() == 404) {
+            try {
+                JsonNode body = Json.MAPPER.readTree(response.body());
+                if (body.has("verdict")) {
+                    return body;
+                }
+            } catch (JsonProcessingException _) {
+                // A proxy or an Alertmanager has answered, which is reported below.
+            }
+        }
+        return json(response);
+    }
+
     public JsonNode post(String path) {
         return json(http.postJson(BASE + path, ""));
     }

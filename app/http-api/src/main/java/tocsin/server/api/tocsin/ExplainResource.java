@@ -33,21 +33,27 @@ public final class ExplainResource {
         this.requests = new QueryParsing(matchers, service.source()::now);
     }
 
-    /// Explains one alert by `fingerprint`, or rules and alerts by `filter`, now or `at` a past
-    /// time.
+    /// Explains one alert by `fingerprint`, or rules and alerts by `filter` or `receiver`, now or
+    /// `at` a past time.
     @GET
     public Response explain(@Context UriInfo uri) throws InterruptedException {
         return requests.handle(
                 uri,
                 parameters -> {
                     Optional<Fingerprint> one = parameters.fingerprint();
-                    if (one.isEmpty() && parameters.matchers().isEmpty()) {
-                        throw new IllegalArgumentException("expected a fingerprint or a filter");
+                    boolean byReceiver = !parameters.text("receiver").isEmpty();
+                    if (one.isEmpty() && parameters.matchers().isEmpty() && !byReceiver) {
+                        throw new IllegalArgumentException(
+                                "expected a fingerprint or a filter, or a receiver");
+                    }
+                    if (one.isPresent() && byReceiver) {
+                        throw new IllegalArgumentException(
+                                "receiver: cannot be combined with a fingerprint; use a filter");
                     }
                     ExplainReport report =
                             one.isPresent()
                                     ? service.explain(one.get(), parameters.time("at"))
-                                    : service.explain(parameters.matchers(), parameters.time("at"));
+                                    : service.explain(parameters);
                     return report.isEmpty() ? notFound(report) : found(report, one.isPresent());
                 });
     }

@@ -11,6 +11,8 @@ import java.util.Locale;
 public record Finding(Stage stage, Kind kind, String text, Weight weight, String clause) {
     /// The order in which findings get into a verdict.
     public enum Weight {
+        /// It is on record as the cause of several notifications, or of a missing second one.
+        SEQUENCE,
         /// It is on record as the cause of what happened last.
         DECISIVE,
         /// It looks like an oversight.

@@ -2,22 +2,26 @@ package tocsin.server.explain.path;
 
 import static tocsin.pipeline.DeliveryStatus.time;
 
+import tocsin.history.Event;
+import tocsin.history.EventQuery;
+import tocsin.history.EventStore;
+import tocsin.history.internal.Rejection;
+import tocsin.history.internal.RejectionRecorder;
 import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding.Weight;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Says where an alert comes from, and what keeps it firing.
-record OriginTrace(TracedAlert alert, List<Episode> others) {
+record OriginTrace(TracedAlert alert, List<Episode> others, EventStore history) {
     /// A sender that refreshes its alerts gives them a nearer end.
     private static final Duration DISTANT_END = Duration.ofMinutes(30);
 
-    /// An alert that starts this close to the end of a similar one has replaced it.
-    private static final Duration REPLACED_WITHIN = Duration.ofMinutes(5);
+    private static final int MAX_REFUSALS = 10_000;
 
     List<Finding> findings() {
         return Stream.of(
@@ -53,33 +57,43 @@ record OriginTrace(TracedAlert alert, List<Episode> others) {
     }
 
     private Optional<Finding> expired() {
-        String cause = "its sender did not refresh it before its endsAt or resolve_timeout";
+        if (!alert.hasExpired()) {
+            return Optional.empty();
+        }
+        String cause =
+                refusal()
+                        .map(found ->
+                                "its sender's refreshes were probably refused: " + found.message())
+                        .orElse(
+                                "its sender did not refresh it before its endsAt or"
+                                        + " resolve_timeout");
         return Optional.of(
-                        Stage.ALERT
-                                .decided("It counts as resolved, because " + cause)
-                                .weighing(Weight.DECISIVE, cause))
-                .filter(_ -> alert.hasExpired());
+                Stage.ALERT
+                        .decided("It counts as resolved, because " + cause)
+                        .weighing(Weight.DECISIVE, cause));
     }
 
-    private static boolean endedAround(Episode other, Instant time) {
-        return other.end()
-                .map(end -> Duration.between(time, end))
-                .filter(gap -> gap.abs().compareTo(REPLACED_WITHIN) < 0)
-                .filter(gap -> gap.compareTo(Duration.between(other.start(), time)) < 0)
-                .isPresent();
+    /// A post of alerts that was refused as a whole while a refresh of this alert was due. Refusals
+    /// that go on are recorded once in a period, so the record can be older than the last refresh.
+    private Optional<Rejection> refusal() {
+        if (alert.latest().stream().noneMatch(TracedAlert::isPosting)) {
+            return Optional.empty();
+        }
+        EventQuery query =
+                EventQuery.ALL
+                        .kinds(Event.Kind.REFUSED::equals)
+                        .since(alert.lastRefresh().minus(RejectionRecorder.PERIOD))
+                        .before(alert.expiredAt().plusNanos(1));
+        return history.newest(query)
+                .limit(MAX_REFUSALS)
+                .flatMap(stored -> Rejection.of(stored.event()).stream())
+                .filter(found -> found.reason() == Reason.ALERTS_REFUSED)
+                .findFirst();
     }
 
     private Optional<String> replaced() {
         Labels own = alert.labels();
-        Instant start = alert.start();
-        return others.stream()
-                .filter(each ->
-                        endedAround(each, start)
-                                && each.labels()
-                                        .get(Labels.ALERT_NAME)
-                                        .equals(own.get(Labels.ALERT_NAME)))
-                .filter(each -> Words.differing(own, each.labels()).size() == 1)
-                .findFirst()
+        return Episode.replacedBy(own, alert.start(), others)
                 .map(other -> {
                     String label = Words.differing(own, other.labels()).getFirst();
                     return "With %s, it is another alert than the one with %s that ended at %s"

@@ -51,7 +51,7 @@ public record PathTracer(
                 episodes.stream().filter(each -> !each.labels().equals(alert.labels())).toList();
         var routing = new RouteTrace(config, alert);
         List<RoutePath> routes = routing.isOutdated() ? List.of() : routing.taken();
-        var findings = new LinkedHashSet<>(new OriginTrace(alert, others).findings());
+        var findings = new LinkedHashSet<>(new OriginTrace(alert, others, history).findings());
         findings.addAll(routing.findings());
         staleness
                 .apply(alert.labels())
@@ -100,11 +100,13 @@ public record PathTracer(
         new FollowUpTrace(config, alert, routes).finding().ifPresent(findings::add);
         sends.acknowledgement().forEach(findings::add);
         findings.addAll(sends.findings());
+        findings.addAll(new SequenceTrace(alert, routes, others).findings());
         // A near miss in today's configuration may not have been one when the alert was decided.
         boolean isOutdated =
                 changes.stream().anyMatch(each -> each.at().isAfter(alert.decidedAt()));
         return new Trace(
                 findings.stream()
+                        .sorted(Comparator.comparing(Finding::stage))
                         .map(each ->
                                 isOutdated && each.kind() == Finding.Kind.NEAR_MISS
                                         ? each.leading(false)

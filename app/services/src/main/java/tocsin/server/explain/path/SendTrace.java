@@ -173,7 +173,18 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
         }
         return weight == Weight.NONE
                 ? retries(send).map(text -> finding.weighing(Weight.DECISIVE, text)).orElse(finding)
-                : finding.weighing(weight, again.isEmpty() ? cause : "sent again because " + cause);
+                : finding.weighing(
+                        weight,
+                        again.isEmpty() ? cause : "sent again because " + cause + total(send));
+    }
+
+    /// The number of notifications at the integration, where "again" would understate it.
+    private String total(Send send) {
+        long count =
+                alert.latest().stream()
+                        .filter(event -> alert.isPage(event) && send.isOwn(event))
+                        .count();
+        return count > 2 ? " (" + count + " notifications)" : "";
     }
 
     /// Whether its group's timers made a first notification unusually early or late.
@@ -531,9 +542,13 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                                 : ""));
     }
 
+    /// An attempt that may have arrived need not have delayed anything; [SequenceTrace] has those.
     private static Optional<String> retries(Send send) {
         return send.between().stream()
-                .filter(each -> send.isOwn(each) && each.description() instanceof Detail.Failed)
+                .filter(each ->
+                        send.isOwn(each)
+                                && each.description() instanceof Detail.Failed failed
+                                && !failed.mayHaveArrived())
                 .findFirst()
                 .map(first ->
                         "failed attempts had delayed it since %s (%s)"

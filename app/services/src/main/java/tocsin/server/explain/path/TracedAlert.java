@@ -33,6 +33,29 @@ public record TracedAlert(
                         latest().stream().anyMatch(each -> each.kind() == Event.Kind.EXPIRED));
     }
 
+    /// When an alert that has expired did so.
+    Instant expiredAt() {
+        if (stored.isPresent()) {
+            return stored.get().alert().alert().endsAt();
+        }
+        return last(latest(), event -> event.kind() == Event.Kind.EXPIRED)
+                .map(event -> expiry(event).orElse(event.at()))
+                .orElse(at);
+    }
+
+    /// When the sender of an alert that has expired last posted it.
+    Instant lastRefresh() {
+        if (stored.isPresent()) {
+            return stored.get().alert().alert().updatedAt();
+        }
+        for (Event event : latest()) {
+            if (event.description() instanceof Detail.Expired(Instant refreshed)) {
+                return refreshed;
+            }
+        }
+        return expiredAt();
+    }
+
     boolean hasEnded() {
         return stored.isPresent()
                 ? current().isEmpty()

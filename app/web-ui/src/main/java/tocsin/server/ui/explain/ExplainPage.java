@@ -45,9 +45,8 @@ public final class ExplainPage {
         Optional<ReportView> answer = Optional.empty();
         String problem = "";
         try {
-            if (!parameters.matchers().isEmpty()) {
-                ExplainReport report =
-                        service.explain(parameters.matchers(), parameters.time("at"));
+            if (!parameters.matchers().isEmpty() || !parameters.text("receiver").isEmpty()) {
+                ExplainReport report = service.explain(parameters);
                 answer = Optional.of(ReportView.of(report, report.verdict(), service.source()));
             }
         } catch (IllegalArgumentException e) {
