@@ -24,12 +24,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The alerts of all members. Confined to one loop.
+/// Holds the alerts of the whole cluster, and reports their changes to the inhibitor and the
+/// dispatcher. Confined to the pipeline's loop.
 ///
-/// A refresh that only moves the expiry stays in memory while the persisted expiry has at least
-/// half of the new lifetime left. Otherwise 100,000 steady alerts would cause 100,000 replicated
-/// writes a minute. A crash can thus shorten an alert's lifetime by half, but never loses it.
-/// [DeferredExpiryWriter] makes members agree on the final expiry.
+/// Each member writes its own *version* of an alert to a replicated map. The alert that the rest of
+/// the pipeline sees, in a [Tracked], is the merge of all versions.
+///
+/// A *refresh* is a post that only moves an alert's expiry. It stays in memory while the persisted
+/// expiry has at least half of the new lifetime left. Otherwise 100,000 steady alerts would cause
+/// 100,000 replicated writes a minute. A crash can thus shorten an alert's lifetime by half, but
+/// never loses the alert. [DeferredExpiryWriter] makes members agree on the final expiry.
+///
+/// A *hold* postpones an alert's expiry on this member only, and is never written; see [#hold].
 public final class AlertStore {
     private static final String COLLISION = "fingerprint_collision";
 
@@ -40,18 +46,20 @@ public final class AlertStore {
     private final AlertPool pool;
     private final AlertTable known = new AlertTable();
 
-    /// The labels of the alerts that have [#COLLISION], by those that were sent.
+    /// For each alert that had to get the label [#COLLISION]: its labels as they were posted, and
+    /// its labels with that one added.
     private final Map<Labels, Labels> collided = new HashMap<>();
 
     private final TeamAlerts teams = new TeamAlerts(known::forEach);
     private final List<Listener> listeners = new ArrayList<>();
     private final DeferredExpiryWriter deferredExpiry;
 
-    /// The real versions of the alerts whose expiry is held.
+    /// For each alert whose expiry is held, the alert as it was before the hold.
     private final Map<Tracked, Alert> held = new HashMap<>();
 
-    /// Set while this member writes its own version. The source of a key does not show that: after
-    /// a disk is lost, peers return the versions that an earlier process wrote under this name.
+    /// The key that this member is writing right now, so that the map's watcher can tell a local
+    /// write from a replicated one. The member name in a key cannot: after a disk is lost, peers
+    /// return the versions that an earlier process wrote under the same name.
     private @Nullable AlertKey beingWritten;
 
     /// Called after an alert changes. Refreshes are not reported: they are visible through
@@ -107,8 +115,8 @@ public final class AlertStore {
         return admitted;
     }
 
-    /// An update whose text does not fit still refreshes or resolves the alert, with its previous
-    /// text.
+    /// Returns the update, or if the memory budget has no room for its text, the update with the
+    /// stored text. It then still refreshes or resolves the alert.
     private Alert withinMemory(Tracked before, Alert update) {
         if (limits.admitText(before, update)) {
             return update;
@@ -149,8 +157,9 @@ public final class AlertStore {
         return put(posted, false);
     }
 
-    /// Whether a rule's firing version is dated before the stored resolution of its incident. A
-    /// rule dates an alert by its evaluation, so no member's clock explains that order.
+    /// Whether a firing alert from a rule is older than the stored resolution of the same incident,
+    /// and must be ignored. A rule dates an alert by its evaluation time, so a difference between
+    /// members' clocks cannot be the cause.
     public boolean isOutdated(Alert raised) {
         Alert stored = get(raised.fingerprint());
         return stored != null
@@ -173,17 +182,20 @@ public final class AlertStore {
         int rejected = 0;
         Instant now = loop.now();
         for (Alert sent : posted) {
-            Alert each = distinct(sent);
-            Tracked before = known.get(each.labels().fingerprintBits());
+            Alert unique = withUniqueFingerprint(sent);
+            Tracked before = known.get(unique.labels().fingerprintBits());
             if (before != null && !held.isEmpty()) {
                 endHoldForUpdate(before);
             }
             boolean redated = before != null && redate(before);
-            Alert alert = before == null ? each : AlertMerge.after(before.alert(), each, now);
-            if (before == null || redated || !refreshed(before, alert)) {
-                rejected += write(before, alert, fromRule, writes, written) ? 0 : 1;
+            Alert alert = before == null ? unique : AlertMerge.after(before.alert(), unique, now);
+            if (before == null || redated || !applyIfRefresh(before, alert)) {
+                if (!write(before, alert, fromRule, writes, written)) {
+                    rejected++;
+                }
                 continue;
             }
+            // A refresh writes nothing, but is durable only once the write that it refreshes is.
             CompletableFuture<Void> earlier = before.pendingWrite();
             if (earlier != null) {
                 awaited.add(earlier);
@@ -197,16 +209,20 @@ public final class AlertStore {
                 .thenApply(_ -> rejectedTotal);
     }
 
-    /// Everything is keyed by fingerprint, and anyone can construct a collision. So an alert whose
-    /// fingerprint belongs to other labels gets one more label, and keeps it while it is known.
-    private Alert distinct(Alert alert) {
+    /// Returns the alert, with the label [#COLLISION] added if other labels already have its
+    /// fingerprint. All state is keyed by fingerprint, and anyone can construct a collision. The
+    /// alert keeps the added label for as long as it is stored.
+    private Alert withUniqueFingerprint(Alert alert) {
         Tracked holder = known.get(alert.labels().fingerprintBits());
-        if (holder == null ? collided.isEmpty() : holder.alert().labels().equals(alert.labels())) {
+        if (holder != null && holder.alert().labels().equals(alert.labels())) {
             return alert;
         }
-        Labels earlier = collided.get(alert.labels());
-        if (earlier != null || holder == null) {
-            return earlier == null ? alert : alert.labelled(earlier);
+        Labels earlier = collided.isEmpty() ? null : collided.get(alert.labels());
+        if (earlier != null) {
+            return alert.labelled(earlier);
+        }
+        if (holder == null) {
+            return alert;
         }
         for (int number = 1; ; number++) {
             Labels labels = alert.labels().with(COLLISION, String.valueOf(number));
@@ -220,7 +236,7 @@ public final class AlertStore {
     /// Stores a rule's alert in place of every member's version, so that it keeps its own times
     /// even if they overlap another occurrence. Returns false if a limit rejected it.
     public boolean replace(Alert sent) {
-        Alert alert = distinct(sent);
+        Alert alert = withUniqueFingerprint(sent);
         Tracked before = known.get(alert.fingerprint());
         if (before == null) {
             var _ = putFromRules(List.of(alert));
@@ -253,6 +269,8 @@ public final class AlertStore {
         }
     }
 
+    /// Overwrites the versions that peers have written, so that merging them cannot change
+    /// `version`.
     private void replaceOthers(
             Tracked alert, Alert version, ReplicatedMap.Writes<AlertKey, Alert> writes) {
         alert.sources().stream()
@@ -260,6 +278,7 @@ public final class AlertStore {
                 .forEach(source -> writes.put(new AlertKey(alert.bits(), source), version));
     }
 
+    /// Writes this member's version of a new or changed alert, and adds its entry to `written`.
     /// Returns false if a limit rejected the alert.
     private boolean write(
             @Nullable Tracked before,
@@ -295,6 +314,8 @@ public final class AlertStore {
         return true;
     }
 
+    /// Returns the limit that rejects a post, if one does. Limits apply only to a new alert, and to
+    /// a resolved one that fires again.
     private Optional<AlertLimits.Exceeded> check(
             @Nullable Tracked before, Alert posted, boolean fromRule, Instant now) {
         boolean fired = before != null && !before.alert().isResolved(now);
@@ -304,11 +325,14 @@ public final class AlertStore {
         if (before != null && (fired || posted.isResolved(now))) {
             return Optional.empty();
         }
-        Optional<AlertLimits.Exceeded> exceeded =
-                before == null ? limits.check(posted, fromRule, this, now) : Optional.empty();
-        return exceeded.or(() ->
-                teams.check(posted, before != null, now)
-                        .map(message -> new AlertLimits.Exceeded(Reason.ALERT_LIMIT, message)));
+        if (before == null) {
+            Optional<AlertLimits.Exceeded> ofServer = limits.check(posted, fromRule, this, now);
+            if (ofServer.isPresent()) {
+                return ofServer;
+            }
+        }
+        return teams.check(posted, before != null, now)
+                .map(message -> new AlertLimits.Exceeded(Reason.ALERT_LIMIT, message));
     }
 
     /// Marks the alerts as having a write in progress until it completes.
@@ -322,8 +346,9 @@ public final class AlertStore {
                 written.forEach(alert -> alert.writeCompleted(write, failure != null)));
     }
 
-    /// Applies a refresh that needs no write, and returns whether `posted` was one.
-    private boolean refreshed(Tracked before, Alert posted) {
+    /// Applies `posted` in memory and returns true if it is a refresh that needs no write.
+    /// Otherwise it changes nothing.
+    private boolean applyIfRefresh(Tracked before, Alert posted) {
         Instant now = loop.now();
         Alert old = before.alert();
         Alert merged = AlertMerge.onto(old, posted);
@@ -337,13 +362,14 @@ public final class AlertStore {
         if (merged.isResolved(now)) {
             return repeatsResolution(old, merged);
         }
-        long left = before.merged().endsAt().toEpochMilli() - now.toEpochMilli();
-        long wanted = merged.endsAt().toEpochMilli() - now.toEpochMilli();
-        if (old.isResolved(now) || 2 * left < wanted) {
+        long persistedMillisLeft = before.merged().endsAt().toEpochMilli() - now.toEpochMilli();
+        long newMillisLeft = merged.endsAt().toEpochMilli() - now.toEpochMilli();
+        if (old.isResolved(now) || 2 * persistedMillisLeft < newMillisLeft) {
             return false;
         }
         before.alert(merged);
         deferredExpiry.note(before);
+        // The group limit has kept the alert out of a group, so each refresh tries again.
         if (before.isUngrouped()) {
             notifyListeners(before, true);
         }
@@ -372,6 +398,7 @@ public final class AlertStore {
                 && old.timedOut() == merged.timedOut();
     }
 
+    /// Applies a change of the replicated map, whether this member or a peer made it.
     private void changed(AlertKey key, Optional<Alert> before, Optional<Alert> after) {
         if (after.isPresent()) {
             boolean here = key.equals(beingWritten);
@@ -389,6 +416,7 @@ public final class AlertStore {
         }
     }
 
+    /// Merges one member's version into the alert's entry, which is created if the alert is new.
     private Tracked set(AlertKey key, Alert alert) {
         Tracked entry = known.get(key.bits());
         if (entry == null) {
@@ -408,13 +436,14 @@ public final class AlertStore {
         }
         entry.set(key.source(), alert, now);
         Alert fromWritten = entry.merged();
+        Alert inMemory = entry.alert();
+        boolean hasNewerRefresh =
+                inMemory.updatedAt().isAfter(fromWritten.updatedAt())
+                        && !Instants.isFromFuture(inMemory.updatedAt(), now);
         entry.alert(
-                entry.alert().updatedAt().isAfter(fromWritten.updatedAt())
-                                && !Instants.isFromFuture(entry.alert().updatedAt(), now)
-                        ? AlertMerge.of(List.of(fromWritten, entry.alert()), now)
-                        : fromWritten);
+                hasNewerRefresh ? AlertMerge.of(List.of(fromWritten, inMemory), now) : fromWritten);
         deferredExpiry.persistedChanged(entry);
-        // A version that has expired too says nothing about those that are still on their way.
+        // The hold goes on if the new version has expired too: a newer one may still be on its way.
         if (beforeHold != null && entry.alert().isExpired(now.plus(Replication.CLOCKS_APART))) {
             hold(key.alert(), heldUntil);
         }
@@ -496,7 +525,8 @@ public final class AlertStore {
         return held.size();
     }
 
-    /// The update continues the held occurrence, but must not inherit the end of the hold.
+    /// Ends an alert's hold before an update is merged. The update must continue the same
+    /// occurrence, but not inherit the postponed expiry.
     private void endHoldForUpdate(Tracked entry) {
         Alert real = held.remove(entry);
         if (real != null) {
@@ -505,8 +535,9 @@ public final class AlertStore {
         }
     }
 
-    /// Prepares for an update of an alert that a clock has dated in the future, and returns whether
-    /// it was one. The update continues its occurrence, but inherits neither its date nor its end.
+    /// Moves the stored alert back to now if a wrong clock has dated it in the future, and returns
+    /// whether it did. The next update then continues the same occurrence, but inherits neither the
+    /// wrong date nor the wrong end.
     private boolean redate(Tracked entry) {
         Instant now = loop.now();
         boolean wrong = Instants.isFromFuture(entry.alert().updatedAt(), now);
@@ -528,9 +559,9 @@ public final class AlertStore {
                 alert.offsets());
     }
 
-    /// Call it when the clock may have been set back. Alerts that had seemed to expire return to
-    /// their groups. One that is dated in the future ends after its lifetime, unless it is sent
-    /// again.
+    /// Corrects the alerts after the clock may have been set back. Those that had seemed to expire
+    /// return to their groups. One that is now dated in the future ends after its lifetime, unless
+    /// it is posted again.
     public void clockSetBack() {
         Instant now = loop.now();
         for (Alert alert : select(each -> !each.alert().isResolved(now))) {
@@ -539,8 +570,10 @@ public final class AlertStore {
                         Duration.between(alert.updatedAt(), alert.endsAt()).abs(),
                         () -> endIfFromFuture(alert));
             } else {
-                Optional.ofNullable(tracked(alert.fingerprint()))
-                        .ifPresent(entry -> notifyListeners(entry, false));
+                Tracked entry = tracked(alert.fingerprint());
+                if (entry != null) {
+                    notifyListeners(entry, false);
+                }
             }
         }
     }

@@ -35,9 +35,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Groups alerts and flushes each group on schedule. Every member forms every group. Timers are
-/// replicated, so that members flush at the same instants, also after a restart. [Notifications]
-/// decides which member sends. Confined to one loop.
+/// Puts alerts into groups by the routing tree, and *flushes* each group on schedule: it hands the
+/// group's alerts to [Notifications], which decides whether anything is sent, and by which member.
+/// Confined to the pipeline's loop.
+///
+/// Every member forms every group. Timers are replicated, so that members flush at the same
+/// instants, also after a restart. Nothing is flushed before [#open].
 public final class Dispatcher implements AlertStore.Listener {
     private final Parts parts;
     private final DispatchMetrics metrics;
@@ -50,7 +53,8 @@ public final class Dispatcher implements AlertStore.Listener {
     private Route tree;
     private boolean open;
 
-    /// Groups that peers flushed before this member opened. It may be first in their send order.
+    /// The groups that a peer flushed before [#open]. This member flushes them when it opens,
+    /// because it may be the one whose turn it is to send.
     private final Set<GroupKey> missed = new HashSet<>();
 
     /// How an alert comes to be placed in its groups.
@@ -63,7 +67,8 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// Dependencies.
     ///
-    /// @param told finds alerts that still need a resolved notification
+    /// @param states the replicated timers of all groups
+    /// @param told tests whether an alert still needs a resolved notification
     /// @param maxGroups zero means no limit
     public record Parts(
             EventLoop loop,
@@ -75,14 +80,14 @@ public final class Dispatcher implements AlertStore.Listener {
             Told told,
             int maxGroups) {}
 
-    /// Asks the notification log.
+    /// Looks up in the notification log whether an alert still needs a resolved notification.
     @FunctionalInterface
     public interface Told {
         /// Whether the receiver has seen the alert firing and not resolved.
         boolean isOwed(String groupKey, String receiver, Fingerprint alert);
     }
 
-    /// A dispatcher over all alerts the store holds; nothing is flushed until it is opened.
+    /// Creates a dispatcher, and groups the alerts that the store already holds.
     public Dispatcher(Parts parts, Route tree, PrometheusRegistry registry) {
         this.parts = parts;
         this.tree = tree;
@@ -100,18 +105,20 @@ public final class Dispatcher implements AlertStore.Listener {
         expiryListeners.add(listener);
     }
 
-    /// Sets work that a flush needs for each of its alerts, and that can be done in earlier tasks.
+    /// Sets work to do for each alert of a group before its flush, such as filling caches. It is
+    /// spread over several tasks, so that a large group does not block the loop.
     public void beforeFlush(Consumer<Alert> work) {
         flushes.matchWith(work);
     }
 
-    /// Sets a test without which a flush is skipped.
+    /// Sets a test that each flush must pass. A flush that fails it is skipped.
     public void flushOnlyIf(Predicate<Flush> test) {
         admitted = test;
     }
 
-    /// Sets how to find the end of an alert whose resolution is held. An alert that joins a group
-    /// which only such alerts have kept waits no longer than in a new one.
+    /// Sets the function that gives the real end of an alert whose resolution is held for late
+    /// samples. If a group has only such alerts, an alert that joins it waits no longer than in a
+    /// new group.
     public void findHoldsWith(Function<Alert, Optional<Instant>> end) {
         heldEnd = end;
     }
@@ -168,6 +175,8 @@ public final class Dispatcher implements AlertStore.Listener {
         });
     }
 
+    /// Carries a group over a reload that has kept its route. The group is emptied, so that the new
+    /// tree can fill it again, and `held` records which alerts it had.
     private void keep(Group group, Route route, Map<Fingerprint, Set<GroupKey>> held) {
         group.restart(route)
                 .forEach(alert -> {
@@ -193,10 +202,14 @@ public final class Dispatcher implements AlertStore.Listener {
 
     @Override
     public void changed(Tracked alert, boolean here) {
-        Origin origin =
-                here
-                        ? Origin.POSTED_HERE
-                        : wasJustPosted(alert.alert()) ? Origin.POSTED_TO_PEER : Origin.STORED;
+        Origin origin;
+        if (here) {
+            origin = Origin.POSTED_HERE;
+        } else if (wasJustPosted(alert.alert())) {
+            origin = Origin.POSTED_TO_PEER;
+        } else {
+            origin = Origin.STORED;
+        }
         place(alert, origin, PreReloadState.NOTHING);
     }
 
@@ -208,8 +221,9 @@ public final class Dispatcher implements AlertStore.Listener {
                         < 0;
     }
 
-    /// A resolved alert stays in its groups until it is notified, unless it was recovered from a
-    /// volume that the peers have left behind.
+    /// Takes an alert that has left the store out of its groups. A resolved alert stays until its
+    /// resolution is notified. Before [#open] it goes too, because it then comes from this member's
+    /// outdated disk.
     @Override
     public void forgotten(Tracked tracked) {
         Alert alert = tracked.alert();
@@ -220,8 +234,8 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    /// Reports alerts that were notified as firing. Those that have resolved return to their
-    /// groups, which may have dropped them.
+    /// Reports the alerts that the notification log has as firing. Those that have resolved return
+    /// to their groups, which may have dropped them, so that they get a resolved notification.
     public void saidToFire(Set<Fingerprint> notified) {
         Instant now = parts.loop().now();
         for (Fingerprint id : notified) {
@@ -236,7 +250,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private void place(Tracked tracked, Origin origin, PreReloadState before) {
         Instant now = parts.loop().now();
         Alert alert = tracked.alert();
-        boolean homeless = false;
+        boolean overGroupLimit = false;
         for (Route route : tree.match(alert.labels())) {
             Labels labels = parts.notifications().groupLabels(route, alert);
             if (route.separatesTenants() || AlarmLabels.isAlarm(alert.labels())) {
@@ -244,17 +258,20 @@ public final class Dispatcher implements AlertStore.Listener {
             }
             GroupKey id = GroupKey.of(route, labels);
             Group group = groups.get(id);
-            if (alert.isResolved(now)
-                    && !before.held().contains(id)
-                    && (group == null || !group.has(alert.fingerprint()))
-                    && (before.wasFlushed(alert, route)
-                            || !joinsWhenResolved(alert, route, labels, origin))) {
-                continue;
+            if (alert.isResolved(now)) {
+                boolean isMember =
+                        before.held().contains(id)
+                                || (group != null && group.has(alert.fingerprint()));
+                if (!isMember
+                        && (before.wasFlushed(alert, route)
+                                || !joinsWhenResolved(alert, route, labels, origin))) {
+                    continue;
+                }
             }
             if (group == null) {
                 if (parts.maxGroups() > 0 && groups.size() >= parts.maxGroups()) {
                     metrics.limitReached(alert);
-                    homeless = true;
+                    overGroupLimit = true;
                     continue;
                 }
                 group = begin(route, labels, alert, origin == Origin.POSTED_HERE);
@@ -266,9 +283,11 @@ public final class Dispatcher implements AlertStore.Listener {
                 joined.add(group, alert);
             }
         }
-        tracked.homeless(homeless);
+        tracked.homeless(overGroupLimit);
     }
 
+    /// Takes an alert out of the route's groups other than the one that it joins. Only the alerts
+    /// of tenants and Tocsin's own alarms have more than one possible group.
     private void leaveOtherGroup(Route route, Alert alert, Labels joining) {
         for (Labels labels : route.possibleGroups(alert.labels())) {
             if (!labels.equals(joining)) {
@@ -303,9 +322,9 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    /// A resolved alert that was just posted joins its group, as in Alertmanager. It does so on
-    /// every member, or their groups would end at different times. A stored one joins only if it
-    /// was notified.
+    /// Whether a resolved alert joins a group that does not have it. One that was just posted does,
+    /// as in Alertmanager, and on every member, or their groups would end at different times. A
+    /// stored one joins only if its firing was notified.
     private boolean joinsWhenResolved(Alert alert, Route route, Labels labels, Origin origin) {
         return origin != Origin.STORED
                 || parts.told()
@@ -327,6 +346,10 @@ public final class Dispatcher implements AlertStore.Listener {
                                         alert.startsAt(), Optional.of(alert.endsAt()), false)));
     }
 
+    /// Creates the group for an alert. It takes over the replicated timer if that is still running,
+    /// and otherwise starts one with `group_wait`.
+    ///
+    /// @param here whether the alert was posted to this member, which then replicates a new timer
     private Group begin(Route route, Labels labels, Alert alert, boolean here) {
         GroupKey id = GroupKey.of(route, labels);
         Optional<GroupState> known = parts.states().get(id);
@@ -353,6 +376,7 @@ public final class Dispatcher implements AlertStore.Listener {
         groups.withKey(groupKey).forEach(group -> flushEarly(group, at));
     }
 
+    /// Schedules an extra flush, which is dropped if the group has ended or been flushed by then.
     private void flushEarly(Group group, Instant at) {
         long version = group.state().version();
         if (at.isBefore(group.state().nextFlush())) {
@@ -368,6 +392,7 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
+    /// Starts the local timer for the group's next flush, in place of any earlier one.
     private void arm(Group group) {
         if (open) {
             Instant now = parts.loop().now();
@@ -403,14 +428,18 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
+    /// Replicates this member's timer, if the replicated one is still behind it.
     private void republish(Group group) {
         Optional<GroupState> shared = parts.states().get(group.id());
         if (groups.get(group.id()) == group
-                && shared.filter(group.state()::supersedes).isPresent()) {
+                && shared.isPresent()
+                && group.state().supersedes(shared.get())) {
             parts.states().put(group.id(), group.state());
         }
     }
 
+    /// Flushes a group whose timer has fired, and schedules the next flush. Only the member that is
+    /// first in the group's send order replicates the new timer.
     private void due(Group group) {
         if (groups.get(group.id()) != group) {
             return;
@@ -433,10 +462,14 @@ public final class Dispatcher implements AlertStore.Listener {
         return new GroupState(group.state().version() + 1, at, false);
     }
 
+    /// Queues a flush, which continues in [#flushMatched].
+    ///
+    /// @param nominal the time for which the flush was scheduled
     private void flush(Group group, Instant nominal) {
         flushes.add(group, nominal);
     }
 
+    /// Hands a group's alerts to [Notifications], once the work of [#beforeFlush] is done.
     private void flushMatched(Group group, Instant nominal) {
         if (groups.get(group.id()) != group) {
             return;
@@ -468,6 +501,8 @@ public final class Dispatcher implements AlertStore.Listener {
         parts.notifications().tell(flush, outcome -> flushed(group, alerts, now, outcome));
     }
 
+    /// Drops the resolved alerts of a flush that every integration has finished, and ends the group
+    /// if none is left.
     private void flushed(Group group, List<Alert> notified, Instant at, Outcome outcome) {
         if (outcome == Outcome.DONE) {
             group.forget(notified, at);
@@ -499,11 +534,12 @@ public final class Dispatcher implements AlertStore.Listener {
         groups.remove(group.id());
         parts.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();
-        // The first in rank may never have had the group, so any member ends its timer.
-        if (parts.states()
-                .get(group.id())
-                .filter(shared -> !shared.ended() && shared.version() <= last.version())
-                .isPresent()) {
+        // The member that is first in the send order may never have had the group, so any member
+        // ends the replicated timer.
+        Optional<GroupState> shared = parts.states().get(group.id());
+        if (shared.isPresent()
+                && !shared.get().ended()
+                && shared.get().version() <= last.version()) {
             parts.states()
                     .put(group.id(), new GroupState(last.version() + 1, last.nextFlush(), true));
         }

@@ -20,15 +20,22 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The alerts of one route that share the labels it groups by.
+/// The alerts of one route that have equal values for its `group_by` labels, and the timer of their
+/// next flush. The [Dispatcher] owns all groups.
 final class Group {
     private final GroupKey id;
     private final Labels labels;
     private Route route;
     private String key;
     private AlertTable alerts = new AlertTable();
+
+    /// The alerts whose expiry [#expired(Instant)] has already reported.
     private final Set<Fingerprint> expired = new HashSet<>(0);
-    private final long unflushed;
+
+    /// The timer has this version until the group is first flushed; 0 if a member has flushed it
+    /// before.
+    private final long versionBeforeFirstFlush;
+
     private GroupState state;
     private @Nullable Timer timer;
 
@@ -40,7 +47,7 @@ final class Group {
         this.route = route;
         this.labels = labels;
         this.state = state;
-        this.unflushed = isNew ? state.version() : 0;
+        this.versionBeforeFirstFlush = isNew ? state.version() : 0;
         this.key = route.groupKey(labels);
     }
 
@@ -76,7 +83,10 @@ final class Group {
         return alerts.select(test);
     }
 
-    /// Whether an alert would start this group again, had holds not kept it past its last flush.
+    /// Whether `joining` would have started a new group, if rules were not holding back the
+    /// resolutions of all its present alerts for late samples.
+    ///
+    /// @param heldEnd gives the real end of an alert whose resolution is held
     boolean isNewButForHolds(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
         if (isEmpty() || has(joining.fingerprint()) || heldEnd.apply(joining).isPresent()) {
             return false;
@@ -115,7 +125,7 @@ final class Group {
     /// Moves the next flush forward if a reload shortened the intervals, and returns whether it
     /// did.
     boolean shortenTimer(Instant now) {
-        boolean isFirst = state.version() == unflushed;
+        boolean isFirst = state.version() == versionBeforeFirstFlush;
         Instant latest = now.plus(isFirst ? route.groupWait() : route.groupInterval());
         if (!state.nextFlush().isAfter(latest)) {
             return false;
@@ -164,7 +174,10 @@ final class Group {
         return found;
     }
 
-    /// Removes the flushed alerts that were resolved at `at` and still have the same times.
+    /// Removes the alerts whose resolution a flush has delivered. One that has fired again or
+    /// changed its times since that flush stays.
+    ///
+    /// @param at the time of the flush
     void forget(List<Alert> flushed, Instant at) {
         for (Alert alert : flushed) {
             Tracked there = alerts.get(alert.fingerprint());

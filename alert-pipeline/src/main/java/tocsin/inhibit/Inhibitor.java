@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 public final class Inhibitor {
     private static final Roles NONE = new Roles(List.of(), List.of());
 
-    /// From this many sources on, a search among them is not repeated at the same instant. All may
-    /// have expired, be exempt or belong to other teams.
+    /// With at least this many sources, the result of a search is reused for other targets at the
+    /// same instant. A search can be long, because every source may have expired, be exempt or
+    /// belong to another team.
     private static final int MANY_SOURCES = 64;
 
     private final List<RuleSources> rules;
@@ -38,65 +39,69 @@ public final class Inhibitor {
     /// The rules for which an alert is a source or a target, in file order.
     private record Roles(List<RuleSources> source, List<RuleSources> target) {}
 
-    /// A rule with its sources. Sources that also match the target side are kept separately, so
-    /// that a target that is itself a source need not scan them.
+    /// A rule with its firing sources, by their values of the rule's `equal` labels. As in
+    /// Alertmanager, two alerts that both match both sides never inhibit each other, so such
+    /// sources are kept apart.
     private static final class RuleSources {
         private final InhibitRule rule;
-        private final Map<List<String>, Map<Fingerprint, Tracked>> pure = new HashMap<>();
-        private final Map<List<String>, Map<Fingerprint, Tracked>> bothSided = new HashMap<>();
+        private final Map<List<String>, Map<Fingerprint, Tracked>> sourcesOnly = new HashMap<>();
+        private final Map<List<String>, Map<Fingerprint, Tracked>> alsoTargets = new HashMap<>();
 
-        private final Map<Search, Optional<Fingerprint>> searched = new HashMap<>();
-        private Instant searchedAt = Instant.EPOCH;
+        private final Map<Search, Optional<Fingerprint>> cachedSearches = new HashMap<>();
+        private Instant cachedAt = Instant.EPOCH;
 
-        private record Search(boolean bothSided, List<String> common, String team) {}
+        private record Search(boolean alsoTargets, List<String> equalValues, String team) {}
 
         private RuleSources(InhibitRule rule) {
             this.rule = rule;
         }
 
         private void observe(Tracked tracked, boolean resolved) {
-            searched.clear();
+            cachedSearches.clear();
             Alert alert = tracked.alert();
-            var sources = rule.isTarget(alert.labels()) ? bothSided : pure;
-            List<String> common = rule.common(alert.labels());
+            var sources = rule.isTarget(alert.labels()) ? alsoTargets : sourcesOnly;
+            List<String> equalValues = rule.common(alert.labels());
             if (!resolved) {
-                sources.computeIfAbsent(common, _ -> new LinkedHashMap<>())
+                sources.computeIfAbsent(equalValues, _ -> new LinkedHashMap<>())
                         .put(alert.fingerprint(), tracked);
                 return;
             }
-            Map<Fingerprint, Tracked> bucket = sources.get(common);
+            Map<Fingerprint, Tracked> bucket = sources.get(equalValues);
             if (bucket != null) {
                 bucket.remove(alert.fingerprint());
                 if (bucket.isEmpty()) {
-                    sources.remove(common);
+                    sources.remove(equalValues);
                 }
             }
         }
 
+        /// Returns a firing source that inhibits the target under this rule.
         private Optional<Fingerprint> source(Labels target, Instant now, Predicate<Alert> exempt) {
-            if (pure.isEmpty() && bothSided.isEmpty()) {
+            if (sourcesOnly.isEmpty() && alsoTargets.isEmpty()) {
                 return Optional.empty();
             }
             Optional<Fingerprint> found = search(false, target, now, exempt);
-            return found.isPresent() || bothSided.isEmpty() || rule.isSource(target)
-                    ? found
-                    : search(true, target, now, exempt);
+            if (found.isPresent() || alsoTargets.isEmpty() || rule.isSource(target)) {
+                return found;
+            }
+            return search(true, target, now, exempt);
         }
 
         private Optional<Fingerprint> search(
                 boolean amongTargets, Labels target, Instant now, Predicate<Alert> exempt) {
-            List<String> common = rule.common(target);
-            Map<Fingerprint, Tracked> sources = (amongTargets ? bothSided : pure).get(common);
+            List<String> equalValues = rule.common(target);
+            Map<Fingerprint, Tracked> sources =
+                    (amongTargets ? alsoTargets : sourcesOnly).get(equalValues);
             if (sources == null || sources.size() < MANY_SOURCES || AlarmLabels.isAlarm(target)) {
                 return firing(sources, target, now, exempt);
             }
-            if (!now.equals(searchedAt)) {
-                searched.clear();
-                searchedAt = now;
+            if (!now.equals(cachedAt)) {
+                cachedSearches.clear();
+                cachedAt = now;
             }
             String team = rule.ownTeamOnly().map(teams -> target.get(teams.name())).orElse("");
-            return searched.computeIfAbsent(
-                    new Search(amongTargets, common, team),
+            return cachedSearches.computeIfAbsent(
+                    new Search(amongTargets, equalValues, team),
                     _ -> firing(sources, target, now, exempt));
         }
 
@@ -165,8 +170,8 @@ public final class Inhibitor {
         return Optional.empty();
     }
 
-    /// Labels and rules are immutable, so each alert is matched once. Equal results share one
-    /// instance.
+    /// Returns the rules for which an alert is a source or a target. The result is cached, because
+    /// labels and rules are immutable, and alerts with equal results share one instance.
     private Roles roles(Labels labels) {
         if (rules.isEmpty()) {
             return NONE;

@@ -42,13 +42,24 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Runs the [DeliveryMachine] of one key: feeds it events and executes its effects. It exists from
-/// a flush until the machine is idle again. Confined to the pipeline's loop.
+/// Delivers the notification of one group to one integration. It exists from a flush until nothing
+/// is left to send. Confined to the pipeline's loop.
+///
+/// For each event, [#handle] plans again what should be sent, lets the [DeliveryMachine] choose the
+/// next state, and executes the effects that the machine returns. A request needs a *permit* from
+/// the destination's queue, and a *lease*, which keeps peers from sending too. It then runs on a
+/// virtual thread, and its result returns as another event.
+///
+/// A mail server can accept some recipients and *defer* others. The mail then counts as delivered,
+/// and this runner retries the deferred recipients while it has nothing newer to send.
 final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
+    /// The most template steps for rendering on the loop: a fixed part, and a part for each alert.
     private static final long RENDER_STEPS = 20_000;
+
     private static final long RENDER_STEPS_PER_ALERT = 100;
 
-    /// The target of notifications that only edit a message.
+    /// Stands in for the target of notifications that only edit an earlier message. Providers limit
+    /// edits apart from new messages.
     private static final Optional<String> EDITS = Optional.of("edits of messages");
 
     private static final Plan NOTHING = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
@@ -66,32 +77,37 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private Plan plan = NOTHING;
     private Sender.@Nullable SharedPermit permit;
     private @Nullable String renderedTarget;
+
+    /// The alerts, not yet in the notification log, that the lease was last taken for.
     private Set<Fingerprint> leased = Set.of();
 
-    /// The target for which the last attempt was made or put off.
+    /// The result of [#target] when the last attempt was made or postponed.
     private Optional<String> lastTarget = Optional.empty();
 
     /// Present while the plan is for the deferred recipients of a delivered mail.
     private Optional<DeferredPlan> deferred = Optional.empty();
 
-    /// The accepted request that is about to be recorded.
+    /// The request that the receiver has accepted, until it is written to the notification log.
     private Optional<Request> accepted = Optional.empty();
 
-    /// The notification log when the request in flight started. Entries that peers write meanwhile
-    /// are kept beside this member's.
+    /// The notification log's entry when the request in flight started. This member's record
+    /// replaces only that, so that an entry which a peer writes meanwhile is kept.
     private @Nullable Basis logAtSend;
 
     /// Whether the next request has passed its team's rate limit.
     private boolean admitted;
 
-    private boolean removed;
+    private boolean integrationRemoved;
     private boolean closed;
 
-    /// @param retried present if it went only to deferred recipients
+    /// One request to the receiver.
+    ///
+    /// @param retried present if the request went only to the deferred recipients of an earlier
+    ///   mail
     private record Request(
             Notification notification, Optional<DeferredPlan> retried, SendDetails details) {}
 
-    /// The registry of runners.
+    /// What a runner needs from [Notifications], which holds all runners.
     interface Owner extends DeliveryListener {
         boolean isShuttingDown();
 
@@ -133,12 +149,13 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return pending;
     }
 
-    /// Those of the delivery that is being recorded.
+    /// Returns the details of the send that the receiver has accepted, or empty details if there is
+    /// none.
     SendDetails details() {
         return accepted.map(Request::details).orElseGet(SendDetails::new);
     }
 
-    /// Whether the delivery that is being recorded went only to deferred recipients.
+    /// Whether the send that the receiver has accepted went only to deferred recipients.
     boolean wasRetryOfDeferred() {
         return accepted.flatMap(Request::retried).isPresent();
     }
@@ -154,16 +171,18 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     /// Applies a reload; `target` is empty if it removed the integration.
     void reload(Optional<DeliveryTarget> target) {
-        removed = target.isEmpty();
+        integrationRemoved = target.isEmpty();
         target.ifPresent(found -> integration = found.integration());
         post(new DeliveryEvent.Reloaded());
     }
 
+    /// Queues an event for [#handle], which must not be entered again while it runs.
     void post(DeliveryEvent event) {
         sender.mailbox().execute(() -> handle(event));
     }
 
-    /// Takes one step. Only a task of the mailbox may call this.
+    /// Applies one event to the machine, and executes the effects. Only a task of the mailbox may
+    /// call this.
     void handle(DeliveryEvent event) {
         if (closed) {
             return;
@@ -197,8 +216,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         }
     }
 
-    /// A backoff concerns one target. A template could give another each time that it is rendered,
-    /// so its change counts only once for each flush.
+    /// Whether the notification now goes to another target than the one that it is backing off
+    /// from, so that the backoff should end. A template could give another URL each time that it is
+    /// rendered, so a URL is compared only once for each flush.
     private boolean hasLeftItsTarget(DeliveryEvent event) {
         return state.phase() instanceof DeliveryState.BackingOff
                 && lastTarget.isPresent()
@@ -206,12 +226,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 && !lastTarget.equals(target());
     }
 
-    /// Deferred recipients are retried only while the group has nothing newer, and never delay
-    /// that.
+    /// Decides again what to send. A newer notification of the group comes first. Deferred
+    /// recipients are planned only if there is none, so they never delay it.
     private void replan() {
         boolean wasDeferred = isDeferred();
         deferred = Optional.empty();
-        if (removed) {
+        if (integrationRemoved) {
             plan = new Plan.Skip(plan.selection(), new SkipReason.IntegrationRemoved());
             return;
         }
@@ -219,10 +239,13 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (plan instanceof Plan.Skip skip) {
             pending.planDeferred().ifPresent(next -> useDeferred(next, skip));
         } else if (wasDeferred) {
+            // The newer notification must not wait out the backoff of the deferred recipients.
             post(new DeliveryEvent.ManualRetry());
         }
     }
 
+    /// Makes the deferred recipients the plan, unless they are given up. The flush then counts as
+    /// done, so that the group goes on.
     private void useDeferred(DeferredPlan next, Plan.Skip skip) {
         next.abandoned()
                 .ifPresent(cause -> store.giveUp(key, next, cause, pending.repeatInterval()));
@@ -271,7 +294,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         }
     }
 
-    /// A retry is no further notification, so it passes the team's limit.
+    /// Queues the request once its team's rate limit allows. A retry is not a further notification,
+    /// and so is exempt from that limit.
     private void admit() {
         if (admitted || isDeferred() || state.retry().attempts() > 0) {
             enqueue();
@@ -320,14 +344,19 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return store.leases().acquire(key, pending.lead().flush().version(), unsent);
     }
 
+    /// Releases the lease.
+    ///
+    /// @param inDoubt the contents of a failed request that the receiver may have accepted
     private void release(Optional<Selection> inDoubt) {
         logAtSend = null;
-        inDoubt.filter(_ -> integration.sendResolved())
-                .ifPresent(
-                        sent -> store.recordUnsent(key, sent.resolved(), pending.repeatInterval()));
+        if (inDoubt.isPresent() && integration.sendResolved()) {
+            store.recordUnsent(key, inDoubt.get().resolved(), pending.repeatInterval());
+        }
         store.leases().release(key, inDoubt.isPresent());
     }
 
+    /// Builds the notification, and passes it with the permit to the [Sender], which calls
+    /// [Notifier#send] on a virtual thread and then [#answered].
     private void send(Plan.Send send) {
         admitted = false;
         Notification notification;
@@ -347,14 +376,15 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (retried.isEmpty()) {
             store.deferred().replace(key);
         }
+        SendContext context =
+                retried.isPresent() ? SendContext.FIRST : pending.context(send.selection());
+        var onlyRecipients = retried.map(mail -> mail.waiting().recipients()).orElse(List.of());
         takePermit()
                 .join(
                         new Sender.Part(
                                 notification,
-                                retried.isPresent()
-                                        ? SendContext.FIRST
-                                        : pending.context(send.selection()),
-                                retried.map(each -> each.waiting().recipients()).orElse(List.of()),
+                                context,
+                                onlyRecipients,
                                 target(),
                                 () -> integration,
                                 (result, details) ->
@@ -368,46 +398,51 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 .orElseGet(() -> pending.notification(send, integration));
     }
 
+    /// Turns the result of a request into an event for the machine.
     private void answered(Request request, Delivery result) {
         if (result instanceof Delivery.Delivered(var data, String reply)) {
             accepted = Optional.of(request);
-            boolean waits =
+            boolean hasDeferred =
                     request.retried().isEmpty()
                             && store.deferred()
                                     .add(key, request.notification(), request.details().deferred());
             post(
                     new DeliveryEvent.Delivered(
-                            data, waits ? reply + "; deferred recipients will be retried" : reply));
+                            data,
+                            hasDeferred ? reply + "; deferred recipients will be retried" : reply));
+        } else if (request.retried().isPresent()) {
+            post(event(retryFailed(request.retried().get(), result)));
         } else {
-            post(event(request.retried().map(each -> retryFailed(each, result)).orElse(result)));
+            post(event(result));
         }
     }
 
-    /// A newer notification may be waiting by now. It inherits neither a rejection nor the pause.
+    /// Returns the failure that the machine should see after a retry of deferred recipients. A
+    /// newer notification may be waiting by now, and must inherit neither their rejection nor their
+    /// pause.
     private Delivery retryFailed(DeferredPlan retried, Delivery result) {
         if (result instanceof Delivery.Refused(var reason, String cause)) {
             store.giveUp(key, retried, cause, pending.repeatInterval());
             return new Delivery.TryLater(Duration.ZERO, reason, cause);
         }
-        return isDeferred() && result instanceof Delivery.TryLater later
-                ? new Delivery.TryLater(
-                        retried.waiting().pause(store.loop().now()),
-                        later.reason(),
-                        later.cause(),
-                        later.perhapsTaken())
-                : result;
+        if (isDeferred() && result instanceof Delivery.TryLater later) {
+            Duration pause = retried.waiting().pause(store.loop().now());
+            return new Delivery.TryLater(
+                    pause, later.reason(), later.cause(), later.perhapsTaken());
+        }
+        return result;
     }
 
-    /// Route labels and targets are rendered on the loop, so their templates may do little more
-    /// than visit each alert.
+    /// Runs templates with a limit on their work. Route labels and targets are rendered on the
+    /// loop, so they may do little more than visit each alert.
     private static <T> T rendered(Plan.Send send, Supplier<T> templates) {
         return Pacing.within(
                 RENDER_STEPS + RENDER_STEPS_PER_ALERT * send.selection().alerts().size(),
                 templates::get);
     }
 
-    /// The target of the current plan, if it has limits of its own. It is rendered once for each
-    /// step.
+    /// Returns what the queue should limit this request by: its rendered URL if that is a template,
+    /// or [#EDITS]. Empty for an ordinary request. The URL is rendered once for each event.
     private Optional<String> target() {
         if (!(plan instanceof Plan.Send send)) {
             return Optional.empty();
@@ -456,11 +491,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
         Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
         logAtSend = null;
-        Optional<Request> retry = accepted.filter(request -> request.retried().isPresent());
+        Optional<Request> request = accepted;
+        boolean wasRetry = wasRetryOfDeferred();
         accepted = Optional.empty();
         CompletionStage<WriteResult> write =
-                retry.isPresent()
-                        ? recordRetry(retry.get())
+                wasRetry
+                        ? recordRetry(request.orElseThrow())
                         : store.recordDelivery(
                                 key,
                                 replaced,
@@ -483,7 +519,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return held;
     }
 
-    /// Offers a permit. An event that is ahead in the mailbox may have made it unnecessary.
+    /// Receives a permit from the queue. It is given back if an event that was ahead in the mailbox
+    /// has made the request unnecessary.
     void offer(Sender.SharedPermit offered) {
         sender.mailbox()
                 .execute(() -> {
@@ -533,7 +570,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return store.leases().timing();
     }
 
-    /// Deferred recipients have their own deadline, and start no fallback.
+    /// Returns the destination's delivery policy. Deferred recipients get the default one, because
+    /// they have their own deadline and start no fallback.
     @Override
     public Terms policy() {
         return isDeferred() ? Terms.DEFAULT : destination.policy();
@@ -547,12 +585,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     @Override
     public Duration targetPause(Plan.Send send) {
         lastTarget = target();
-        return lastTarget
-                .map(destination::targetPause)
-                .orElseGet(() ->
-                        state.phase() instanceof DeliveryState.AcquiringLease
-                                ? destination.callConflict()
-                                : Duration.ZERO);
+        if (lastTarget.isPresent()) {
+            return destination.targetPause(lastTarget.get());
+        }
+        boolean isAboutToSend = state.phase() instanceof DeliveryState.AcquiringLease;
+        return isAboutToSend ? destination.callConflict() : Duration.ZERO;
     }
 
     @Override
@@ -562,11 +599,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     @Override
     public boolean hasMoreThan(Selection sent) {
-        return store.deferred().isWaiting(key)
-                || store.outbox()
-                        .open(key)
-                        .filter(entry -> !sent.firing().containsAll(entry.firing()))
-                        .isPresent();
+        if (store.deferred().isWaiting(key)) {
+            return true;
+        }
+        var entry = store.outbox().open(key);
+        return entry.isPresent() && !sent.firing().containsAll(entry.get().firing());
     }
 
     @Override

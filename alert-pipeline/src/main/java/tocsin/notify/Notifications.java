@@ -59,9 +59,13 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The entry point of delivery. Keeps one [DeliveryRunner] for each group and integration with
-/// something to send, and turns flushes, reloads and replicated changes into their events. Confined
-/// to one loop.
+/// The entry point of delivery. The dispatcher passes each flush of a group to [#tell], and
+/// [#flush] lists what happens to it. Confined to the pipeline's loop.
+///
+/// A *target* is one integration of one receiver, for one group, and a [LogKey] names it. This
+/// class keeps a [DeliveryRunner] for each target with something to send, and turns flushes,
+/// reloads and replicated changes into events for those runners. [Letters] is the outbox, and a
+/// [Letter] one of its entries.
 public final class Notifications {
     private final EventLoop loop;
     private final Peers peers;
@@ -101,9 +105,11 @@ public final class Notifications {
     ///
     /// @param senders runs the blocking sends
     /// @param alerts the newest known version of an alert
+    /// @param claims the replicated leases, with which one member at a time sends to a target
+    /// @param letters the outbox
     /// @param remembered how long resolved alerts are kept
     /// @param chance the source of backoff jitter
-    /// @param peerStep the peer timeout
+    /// @param peerStep `--cluster.peer-timeout`
     public record Parts(
             EventLoop loop,
             Executor senders,
@@ -240,8 +246,10 @@ public final class Notifications {
         }
     }
 
+    /// Whether a provider has reported that a call or message, which it had accepted, reached
+    /// nobody.
     private boolean reachedNobody(LogKey key, Instant since) {
-        return poller.filter(found -> found.receipts().hasFailed(key, since)).isPresent();
+        return poller.isPresent() && poller.get().receipts().hasFailed(key, since);
     }
 
     private void receiptChanged(ReceiptPoller following, Receipt receipt) {
@@ -251,6 +259,8 @@ public final class Notifications {
         }
     }
 
+    /// Lets the escalations of a group check whether a failure or recovery has moved their next
+    /// steps.
     private void checkSteps(String group) {
         liveRoutes
                 .apply(group)
@@ -258,7 +268,8 @@ public final class Notifications {
                         store.escalations().refused(new IncidentKey(group, route.receiver())));
     }
 
-    /// Retries the recipients that a server defers from now on, and keeps them in this map.
+    /// Turns on retries for the recipients of a mail whom the server has deferred. They are kept in
+    /// a replicated map with this schema.
     public void retryDeferred(
             Replication replication,
             MapSchema<LogKey, Notification> schema,
@@ -324,12 +335,14 @@ public final class Notifications {
         reviver = by;
     }
 
-    /// Sets until when a member without a majority delays a notification that only resolves alerts.
+    /// Sets the function that gives the time until which an alert's resolved notification waits,
+    /// while this member has no majority.
     public void holdResolutions(Function<Alert, Instant> until) {
         resolutionHold = until;
     }
 
-    /// Sets the notifications that count as already sent.
+    /// Sets a log of notifications that another program, such as Alertmanager, has sent. They are
+    /// not sent again.
     public void inherit(InheritedLog log) {
         inherited = log;
         targets.groups().inherit(log);
@@ -422,7 +435,11 @@ public final class Notifications {
                 () -> accept(target, new PendingFlush(flush, target.role(), done), List.of()));
     }
 
-    /// @param late resolved alerts that the target must also be sent as firing
+    /// Gives a flush to the target's runner, which is started if there is none. A running one
+    /// merges the flush with the one that it has not delivered yet.
+    ///
+    /// @param late alerts that resolved before their firing notification was delivered, and that
+    ///   the target must still get as firing
     private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late) {
         LogKey key = target.key();
         inherited
@@ -445,7 +462,9 @@ public final class Notifications {
         runner.handle(event);
     }
 
-    /// @param entry the outbox entry whose attempts it continues
+    /// Creates and registers the runner of a target.
+    ///
+    /// @param entry the outbox entry whose count of attempts and deadline the runner continues
     private DeliveryRunner start(
             DeliveryTarget target, PendingFlush flush, Optional<Letter> entry) {
         LogKey key = target.key();
@@ -465,26 +484,30 @@ public final class Notifications {
         return runner;
     }
 
-    /// A new outage does not inherit the deadline of an earlier one's dead letter.
+    /// Whether a flush continues an outbox entry. It does not if the entry was given up, had only
+    /// resolutions, and an alert fires again: a new outage must get a deadline of its own.
     private boolean continues(Letter entry, Flush flush) {
         return entry.state() != Letter.State.DEAD
                 || !entry.isAllResolved()
                 || flush.alerts().stream().allMatch(alert -> alert.isResolved(loop.now()));
     }
 
+    /// Returns the event that resumes the backoff, if a peer or an earlier process was already
+    /// retrying this outbox entry.
     private static Optional<DeliveryEvent> recovery(Letter entry) {
-        return entry.state() == Letter.State.PENDING && entry.attempts() > 0
-                ? Optional.of(
-                        new DeliveryEvent.Recovered(
-                                new SendFailure(
-                                        SendFailure.Kind.RETRYABLE,
-                                        entry.reason(),
-                                        entry.cause(),
-                                        Duration.ZERO)))
-                : Optional.empty();
+        if (entry.state() != Letter.State.PENDING || entry.attempts() <= 0) {
+            return Optional.empty();
+        }
+        var failure =
+                new SendFailure(
+                        SendFailure.Kind.RETRYABLE, entry.reason(), entry.cause(), Duration.ZERO);
+        return Optional.of(new DeliveryEvent.Recovered(failure));
     }
 
-    /// Also hands over the primary's late alerts that fired since the fallback was last notified.
+    /// Gives a flush to the fallback of a receiver that cannot be notified.
+    ///
+    /// @param late alerts that resolved while the failing receiver had not got them. The fallback
+    ///   gets those that started after its own last notification
     private void offerToFallback(DeliveryTarget fallback, Flush flush, List<Alert> late) {
         Instant notified = store.log().last(fallback.key()).map(LogEntry::at).orElse(Instant.MIN);
         List<Alert> unseen =
@@ -517,11 +540,13 @@ public final class Notifications {
         targets.all(groupKey, receiver).forEach(target -> orphans.watch(target.key()));
     }
 
+    /// Whether a group exists on a route that names this receiver.
     private boolean hasOwnGroup(String group, String receiver) {
         return liveRoutes.apply(group).stream()
                 .anyMatch(route -> route.receiver().equals(receiver));
     }
 
+    /// Whether a group exists that leads to this target, by its route, a step or a fallback.
     private boolean hasGroup(LogKey key) {
         for (Route route : liveRoutes.apply(key.group())) {
             if (targets.reaches(route, key)) {
@@ -531,20 +556,25 @@ public final class Notifications {
         return false;
     }
 
+    /// Applies a change of the notification log, which has the last notification of each target.
     private void logChanged(LogKey key, LogEntry entry) {
         orphans.watch(key);
         String writer = store.log().writer(key);
         if (!writer.equals(peers.self())) {
             recorder.deliveredByPeer(key, entry, writer);
             post(key, new DeliveryEvent.PeerDelivered());
-        } else if (state(key)
-                .filter(state -> state.phase() instanceof DeliveryState.Recording)
-                .isEmpty()) {
+        } else if (!isRecording(key)) {
             // An older entry of a peer was merged into this member's.
             post(key, new DeliveryEvent.Changed());
         }
     }
 
+    private boolean isRecording(LogKey key) {
+        DeliveryRunner runner = runners.get(key);
+        return runner != null && runner.state().phase() instanceof DeliveryState.Recording;
+    }
+
+    /// Applies a change of an outbox entry. `ASKED` means that an operator has asked for a retry.
     private void entryChanged(LogKey key, Letter entry) {
         orphans.watch(key);
         switch (entry.state()) {
@@ -577,11 +607,13 @@ public final class Notifications {
         return Optional.ofNullable(runners.get(key));
     }
 
+    /// Since when a target has had an undelivered notification, on this member or in the outbox.
     private Optional<Instant> pendingSince(LogKey key) {
-        return runner(key)
-                .filter(runner -> !runner.isDeferred())
-                .map(runner -> runner.state().retry().since())
-                .or(() -> store.undelivered(key).map(Letter::since));
+        DeliveryRunner runner = runners.get(key);
+        if (runner != null && !runner.isDeferred()) {
+            return Optional.of(runner.state().retry().since());
+        }
+        return store.undelivered(key).map(Letter::since);
     }
 
     /// The groups for which this member took a lease and recorded no delivery, as after a crash.
@@ -599,13 +631,16 @@ public final class Notifications {
 
     /// Why a pending notification has not been delivered yet. Empty for a dead letter.
     public Optional<String> waitsFor(LogKey key) {
-        return runner(key)
-                .flatMap(teamRates::waitsFor)
-                .or(() ->
-                        state(key)
-                                .filter(state ->
-                                        !(state.phase() instanceof DeliveryState.DeadLettered))
-                                .map(DeliveryState::text));
+        DeliveryRunner runner = runners.get(key);
+        if (runner == null) {
+            return Optional.empty();
+        }
+        Optional<String> ofTeamLimit = teamRates.waitsFor(runner);
+        if (ofTeamLimit.isPresent()
+                || runner.state().phase() instanceof DeliveryState.DeadLettered) {
+            return ofTeamLimit;
+        }
+        return Optional.of(runner.state().text());
     }
 
     /// The fallback of a receiver.

@@ -14,8 +14,8 @@ public interface Notifier {
         return false;
     }
 
-    /// Identifies the target of a notification if [#hasTemplatedTarget]. Only a hash of the result
-    /// is kept. Must not block or throw.
+    /// Returns what identifies the target of a notification, such as its rendered URL, if
+    /// [#hasTemplatedTarget]. Only a hash of the result is kept. Must not block or throw.
     default String target(Notification notification) {
         return "";
     }
@@ -26,20 +26,20 @@ public interface Notifier {
         return false;
     }
 
-    /// Whether it gets the resolution of a notified alert that has been muted since. An integration
-    /// that closes incidents always does.
+    /// Whether the integration gets the resolution of a notified alert that has been muted since.
+    /// An integration that closes incidents always does.
     default boolean resolvesWhenMuted() {
         return false;
     }
 
-    /// Whether it only records notifications, as in shadow mode. Its results then say nothing about
-    /// a receiver.
+    /// Whether the notifier only records notifications, as in shadow mode. Its results then say
+    /// nothing about a receiver.
     default boolean recordsOnly() {
         return false;
     }
 
-    /// An interface of an `internal` package that the integration implements, if it does. A
-    /// notifier that wraps another should delegate this.
+    /// Returns the integration as `type`, an interface of an `internal` package, if it implements
+    /// that. A notifier that wraps another should delegate this.
     default <T> Optional<T> unwrap(Class<T> type) {
         return Optional.empty();
     }

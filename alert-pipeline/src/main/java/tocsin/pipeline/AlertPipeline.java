@@ -91,7 +91,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Alerts in, notifications out. Confined to its loop: every method is called there.
+/// Turns alerts into notifications. It creates and connects the parts of that path, and every
+/// method must be called on its loop.
+///
+/// [#put] stores alerts in the [AlertStore]. The [Inhibitor] and then the [Dispatcher] see each
+/// change. The dispatcher groups alerts, and flushes each group to [Notifications], which mutes,
+/// deduplicates and sends. The other parts cover late samples, partitions and outages.
 public final class AlertPipeline {
     private final EventLoop loop;
     private final AlertPool pool = new AlertPool();
@@ -139,7 +144,8 @@ public final class AlertPipeline {
             Supplier<String> ids,
             RandomGenerator chance) {}
 
-    /// A pipeline with what its maps recovered; nothing is sent until it is opened.
+    /// Creates a pipeline with the state that its replicated maps have recovered. It sends nothing
+    /// before [#open].
     public AlertPipeline(
             Parts parts,
             PipelineSettings settings,
@@ -239,11 +245,14 @@ public final class AlertPipeline {
         lostRouting = new LostRouting(registry);
     }
 
+    /// Whether a flush may go on. After an outage, the alerts that have returned are first sorted
+    /// into old and new incidents.
     private boolean admit(Flush flush) {
         returning.decide();
         return recovery.admit(flush);
     }
 
+    /// Shows the escalation steps whom each receiver reaches under the current configuration.
     private void useReach() {
         delivery.steps()
                 .use(
@@ -258,7 +267,8 @@ public final class AlertPipeline {
         return delivery.steps().reach();
     }
 
-    /// Waits a moment, so that many new silences cost one pass over the escalating alerts.
+    /// Stops the escalations of alerts that are now silenced. It waits a second, so that many new
+    /// silences cost one pass over the escalating alerts.
     private void stopSilencedSteps() {
         if (!silencesChanged) {
             silencesChanged = true;
@@ -389,6 +399,8 @@ public final class AlertPipeline {
         return inhibitor.isSource(alert);
     }
 
+    /// Looks up what inhibits or silences an alert, only to fill the caches that its flush will
+    /// read.
     private void cacheMuting(Alert alert) {
         if (inhibitor.muting(alert.labels(), loop.now()).isEmpty()) {
             silences.muting(alert.labels(), loop.now());
@@ -485,7 +497,8 @@ public final class AlertPipeline {
         return made;
     }
 
-    /// Updates an alert that is in the backlog, and possibly not in the store.
+    /// Updates the inhibitor for an alert that rules found in late samples, and that the store may
+    /// not have.
     private void observeSource(Inhibitor target, Alert alert) {
         Tracked stored = alerts.tracked(alert.fingerprint());
         Tracked source =
@@ -549,7 +562,8 @@ public final class AlertPipeline {
         };
     }
 
-    /// Registered first, so that a source inhibits before its target is flushed.
+    /// Returns the listener that keeps the history, the inhibitor and the caches up to date. It is
+    /// registered before the dispatcher, so that a source inhibits before its target is flushed.
     private AlertStore.Listener observer() {
         return new AlertStore.Listener() {
             @Override
@@ -596,13 +610,14 @@ public final class AlertPipeline {
         return alerts.put(posted);
     }
 
-    /// Like [#put], for this member's notices, which do not show that a sender reaches it.
+    /// Like [#put], for the alerts that this member raises about heartbeats, schedules and
+    /// problems. Unlike a post, these are no sign that senders can reach this member.
     CompletableFuture<Integer> putNotices(List<Alert> notices) {
         return alerts.put(notices);
     }
 
-    /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
-    /// repeating them.
+    /// Like [#put], for the alerts of Tocsin's rules. The history marks them, so that a replay
+    /// evaluates their rules instead of posting them again.
     public CompletableFuture<Integer> putFromRules(List<Alert> sent) {
         List<Alert> raised = sent.stream().filter(each -> !alerts.isOutdated(each)).toList();
         return store(late.raised(raised, arrivals));
@@ -631,7 +646,8 @@ public final class AlertPipeline {
         late.rewound(incidents);
     }
 
-    /// An alert that was held before its first notification waits no longer than a new one would.
+    /// Handles an alert that fires again after its resolution was held. On routes that have not
+    /// notified it yet, it then waits no longer than a new alert would.
     private void holdEnded(Fingerprint id, Instant heldEnd) {
         Alert alert = alerts.get(id);
         if (alert == null) {
@@ -661,8 +677,8 @@ public final class AlertPipeline {
                 .thenCombine(admitted.persisted(), (rejected, _) -> rejected);
     }
 
-    /// Copies the silences to the history. Repeat it so that long silences outlast the history's
-    /// retention.
+    /// Copies the silences to the history. The caller repeats this, so that long silences outlast
+    /// the history's retention.
     public void recordSilences() {
         silences.all().forEach(input::silence);
     }

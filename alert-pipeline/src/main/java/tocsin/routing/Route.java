@@ -26,7 +26,7 @@ public final class Route {
     private static final Duration GROUP_INTERVAL = Duration.ofMinutes(5);
     private static final Duration REPEAT_INTERVAL = Duration.ofHours(4);
 
-    /// Fewer children are tried faster than they are looked up.
+    /// With fewer children than this, trying each is faster than an index.
     private static final int MIN_INDEXED = 8;
 
     private final String id;
@@ -82,6 +82,7 @@ public final class Route {
             int index,
             Map<String, Integer> seen,
             Optional<String> tenantLabel) {
+        // A route that selects one tenant has no tenants to separate, and nor have its children.
         this.tenantLabel = tenantLabel.filter(label -> !hasOneValue(spec, label));
         this.matchers = spec.matchers().stream().sorted(MatcherText.ORDER).toList();
         String text = MatcherText.of(matchers);
@@ -155,7 +156,8 @@ public final class Route {
         children.forEach(child -> child.walk(each));
     }
 
-    /// A configuration that gives this subtree under any parent, because it inherits no setting.
+    /// Returns the configuration of this subtree with every inherited setting written out, so that
+    /// it behaves the same under any parent.
     public RouteSpec spec() {
         return new RouteSpec(
                 Optional.of(receiver),
@@ -201,9 +203,10 @@ public final class Route {
         return tenantLabel.isPresent();
     }
 
-    /// The labels of the groups that an alert can be in, as far as they differ: those of
-    /// `group_by`, those of its tenant's own group, and for one of Tocsin's alarms, those of a
-    /// group that no alert of the user shares.
+    /// Returns the labels of each group that an alert can be in on this route. Usually there is
+    /// one, with the `group_by` labels. A second adds the alert's tenant, if tenants are grouped
+    /// apart. One of Tocsin's own alarms has a further one that adds its name, so that it shares no
+    /// group with the user's alerts.
     public List<Labels> possibleGroups(Labels alert) {
         Labels shared = groupBy.of(alert);
         List<Labels> groups = List.of(shared);
@@ -213,6 +216,8 @@ public final class Route {
         return AlarmLabels.isAlarm(alert) ? plusOwnGroup(groups, alert, Labels.ALERT_NAME) : groups;
     }
 
+    /// Adds a group that also has the alert's value of `label`, unless the alert lacks that label
+    /// or the last group has it already.
     private static List<Labels> plusOwnGroup(List<Labels> groups, Labels alert, String label) {
         Labels last = groups.getLast();
         if (!alert.has(label) || last.has(label)) {

@@ -45,8 +45,8 @@ public final class DeliveryMachine {
         this.context = context;
     }
 
-    /// Applies an event. One that does not concern the current state, such as a stale timer,
-    /// changes nothing.
+    /// Applies an event to a state. An event that does not concern that state, such as a stale
+    /// timer, changes nothing.
     public static Step step(
             DeliveryState state, DeliveryEvent event, Instant now, DeliveryContext context) {
         var machine = new DeliveryMachine(state, now, context);
@@ -90,7 +90,8 @@ public final class DeliveryMachine {
                 startFallbackTimer();
             }
             case WaitingForPeers _, DeadLettered _ -> advance();
-            case Queued _, BackingOff _ -> planToSend().ifPresent(this::enforceBacklogLimits);
+            case Queued _, BackingOff _ -> proceedOrFinish().ifPresent(this::enforceBacklogLimits);
+            // The request in flight is now superseded, so the plan is made again after it.
             case Sending sending -> phase = new Sending(sending.plan(), true);
             case Recording recording -> phase = new Recording(recording.plan(), true);
             case AcquiringLease _, Stopped _ -> {}
@@ -100,16 +101,18 @@ public final class DeliveryMachine {
         }
     }
 
-    /// Resumes at a random point of the backoff, so that recovered entries do not retry together.
+    /// Continues the retries of a peer or an earlier process. The first pause is random, so that
+    /// recovered outbox entries are not all retried together.
     private void onRecovery(SendFailure failure) {
-        if (phase instanceof Idle && planToSend().isPresent()) {
+        if (phase instanceof Idle && proceedOrFinish().isPresent()) {
             backOff(failure, retry.backoff(context.jitter()));
             startFallbackTimer();
             effects.add(new Effect.SchedulePersist());
         }
     }
 
-    /// What remains after a peer's delivery or a manual retry counts as a new notification.
+    /// Resets the count of attempts and the deadline, after a peer's delivery or a manual retry.
+    /// What is still to be sent counts as a new notification.
     private void onRestart() {
         restart();
         if (isWaitingForTimer()) {
@@ -127,6 +130,8 @@ public final class DeliveryMachine {
         }
     }
 
+    /// Reacts to a changed plan without ending a wait for a permit or a backoff: such a delivery
+    /// only finishes if nothing is left to send.
     private void replan() {
         switch (phase) {
             case WaitingForPeers _ -> advance();
@@ -170,7 +175,7 @@ public final class DeliveryMachine {
         if (!(phase instanceof Queued)) {
             throw new IllegalStateException("permit granted in state " + phase);
         }
-        Optional<Plan.Send> plan = readyToSend(this::peerWait);
+        Optional<Plan.Send> plan = proceedOrWait(this::peerWait);
         if (plan.isPresent()) {
             phase = new AcquiringLease();
             effects.add(new Effect.AcquireLease(plan.get().selection().unsent()));
@@ -184,7 +189,7 @@ public final class DeliveryMachine {
             return;
         }
         Optional<Plan.Send> plan =
-                readyToSend(() -> context.peers().check(result, retry.since(), now));
+                proceedOrWait(() -> context.peers().check(result, retry.since(), now));
         if (plan.isPresent() && !(result instanceof LeaseResult.HeldByPeer)) {
             phase = new Sending(plan.get(), false);
             startRenewalTimer();
@@ -205,7 +210,8 @@ public final class DeliveryMachine {
         }
     }
 
-    /// The lease is released between attempts, because a peer may be able to reach the receiver.
+    /// Handles a failed attempt: it backs off, tries a newer flush at once, or gives up. The lease
+    /// is released between attempts, because a peer may be able to reach the receiver.
     private void onFailure(SendFailure failure) {
         if (!(phase instanceof Sending(var sent, boolean superseded))) {
             return;
@@ -215,7 +221,7 @@ public final class DeliveryMachine {
         effects.add(
                 new Effect.ReleaseLease(
                         inDoubt ? Optional.of(sent.selection()) : Optional.empty()));
-        Optional<Plan.Send> plan = planToSend();
+        Optional<Plan.Send> plan = proceedOrFinish();
         if (plan.isEmpty()) {
             return;
         }
@@ -228,7 +234,7 @@ public final class DeliveryMachine {
                             List.of(retry.backoff(0.5 + context.jitter()), failure.retryAfter()));
             backOff(failure, Collections.min(List.of(pause, left)));
         } else if (superseded && !(pending.isAllResolved() && sent.selection().isAllResolved())) {
-            // Each flush gets one attempt.
+            // No retry is allowed, but a newer flush has arrived, and each flush gets one attempt.
             effects.add(new Effect.PersistFailure(pending, failure, true));
             advance();
         } else {
@@ -236,6 +242,8 @@ public final class DeliveryMachine {
         }
     }
 
+    /// Finishes a delivery that is in the notification log, or starts the next one if more is
+    /// waiting.
     private void onRecorded() {
         if (!(phase instanceof Recording(var sent, boolean superseded))) {
             return;
@@ -246,7 +254,7 @@ public final class DeliveryMachine {
             finish();
             return;
         }
-        Optional<Plan.Send> next = planToSend();
+        Optional<Plan.Send> next = proceedOrFinish();
         if (next.isPresent()) {
             restart();
             effects.add(new Effect.ClearEntry());
@@ -267,15 +275,15 @@ public final class DeliveryMachine {
 
     /// Moves as far towards the queue as the plan and the peers allow.
     private void advance() {
-        if (readyToSend(this::peerWait).isPresent()) {
+        if (proceedOrWait(this::peerWait).isPresent()) {
             enqueue();
         }
     }
 
-    /// The plan, if this member should make a request now. Otherwise enters the state that says why
-    /// not.
-    private Optional<Plan.Send> readyToSend(Supplier<Optional<PeerWait>> peers) {
-        Optional<Plan.Send> planned = planToSend();
+    /// Returns the plan if this member should make a request now. Otherwise it returns empty, and
+    /// has moved to the phase that says why not.
+    private Optional<Plan.Send> proceedOrWait(Supplier<Optional<PeerWait>> peers) {
+        Optional<Plan.Send> planned = proceedOrFinish();
         if (planned.isEmpty()) {
             return planned;
         }
@@ -311,8 +319,9 @@ public final class DeliveryMachine {
         return Optional.empty();
     }
 
-    /// The plan, if there is something to send. Otherwise finishes the delivery.
-    private Optional<Plan.Send> planToSend() {
+    /// Returns the plan if there is something to send. Otherwise it returns empty, and has finished
+    /// the delivery.
+    private Optional<Plan.Send> proceedOrFinish() {
         return switch (context.plan()) {
             case Plan.Send send -> Optional.of(send);
             case Plan.Skip skip -> {
@@ -322,7 +331,8 @@ public final class DeliveryMachine {
         };
     }
 
-    /// Groups with firing alerts are bounded by the alert limits; resolved groups are bounded here.
+    /// Gives up a notification of only resolved alerts if too many wait, or if its deadline has
+    /// passed. Firing alerts need no such limit, because their number is limited already.
     private void enforceBacklogLimits(Plan.Send plan) {
         if (!plan.selection().isAllResolved()) {
             return;
@@ -341,7 +351,10 @@ public final class DeliveryMachine {
         }
     }
 
-    /// Once all alerts have resolved and no time is left, only the outbox entry remains.
+    /// Gives up the attempts, and keeps the notification in the outbox. The next flush tries again,
+    /// unless all alerts have resolved and no time is left: the delivery then ends.
+    ///
+    /// @param left the time until the deadline
     private void deadLetter(Selection pending, SendFailure failure, Duration left) {
         boolean expired = pending.isAllResolved() && !left.isPositive();
         phase = expired ? new Idle() : new DeadLettered(failure);
@@ -410,7 +423,8 @@ public final class DeliveryMachine {
         return context.peers().check(retry.since(), retry.attempts() > 0, now);
     }
 
-    /// A member that starts late because of its rank gets as long as the first.
+    /// Returns the time that is left for attempts. A member that first had to wait for its peers
+    /// gets that wait added, and so has as long as the first member.
     private Duration untilDeadline() {
         return Duration.between(
                 now,

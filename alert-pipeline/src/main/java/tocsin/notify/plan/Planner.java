@@ -10,15 +10,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Decides whether to notify, and about which alerts. It changes nothing, so it runs again before
-/// every attempt.
+/// Decides whether one integration should be notified of a group, and of which alerts. Planning
+/// changes no state, so it is repeated before every attempt, and a retry has the newest alerts.
 public final class Planner {
     private Planner() {}
 
-    /// Selects alerts, then applies deduplication and operators' decisions.
+    /// Selects the alerts that are not muted, and compares them with the last notification. The
+    /// result is a skip if nothing has changed and no repeat is due, or if an operator has stopped
+    /// it.
     ///
-    /// @param droppedAt when an operator dropped a notification with these contents
-    /// @param acknowledgement an acknowledgement, if each of these alerts has one
+    /// @param droppedAt gives the time at which an operator dropped a notification with these
+    ///   contents from the outbox
+    /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
     public static Plan plan(
             PlanInput input,
             Function<Selection, Optional<Instant>> droppedAt,
@@ -26,8 +29,10 @@ public final class Planner {
         return plan(input, false, droppedAt, acknowledgement);
     }
 
-    /// The same for an integration that may want the resolutions of muted alerts without closing
-    /// incidents.
+    /// Plans as the other method does.
+    ///
+    /// @param resolvesWhenMuted whether the integration gets the resolution of a notified alert
+    ///   that has been muted since. One that closes incidents always does
     public static Plan plan(
             PlanInput input,
             boolean resolvesWhenMuted,
@@ -42,6 +47,7 @@ public final class Planner {
         if (dropped.isPresent()) {
             return new Plan.Skip(selection, new SkipReason.Dropped(dropped.get()));
         }
+        // A pager has one incident for the group, which must stay open while a muted alert fires.
         Set<Fingerprint> keepOpen = selection.omitted().keepOpen();
         if (input.closesIncidents() && selection.firing().isEmpty() && !keepOpen.isEmpty()) {
             return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
@@ -53,12 +59,14 @@ public final class Planner {
         if (reason.isEmpty()) {
             return new Plan.Skip(selection, log.skipReason(selection.firing()));
         }
-        Optional<Acknowledgement> acknowledged =
-                reason.get() == SendReason.REPEAT
-                        ? acknowledgement.apply(selection.firingAlerts())
-                        : Optional.empty();
-        return acknowledged.isPresent()
-                ? new Plan.Skip(selection, new SkipReason.Acknowledged(acknowledged.get()))
-                : new Plan.Send(selection, reason.get());
+        // An acknowledgement stops repeats, but not news.
+        if (reason.get() == SendReason.REPEAT) {
+            Optional<Acknowledgement> acknowledged =
+                    acknowledgement.apply(selection.firingAlerts());
+            if (acknowledged.isPresent()) {
+                return new Plan.Skip(selection, new SkipReason.Acknowledged(acknowledged.get()));
+            }
+        }
+        return new Plan.Send(selection, reason.get());
     }
 }

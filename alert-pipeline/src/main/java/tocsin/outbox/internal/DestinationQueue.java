@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/// The queue of one destination. It grants permits within the rate limit, a `Retry-After` pause and
-/// the concurrency limit. Confined to the pipeline's loop.
+/// The queue of one destination, which is one integration of one receiver. A delivery needs a
+/// *permit* for each request. The queue grants permits within the rate limit, a `Retry-After` pause
+/// and the concurrency limit. Confined to the pipeline's loop.
 ///
 /// Failure state belongs to a [Target]. A destination has one, or one for each URL if that is
 /// templated. The next permit goes to the first delivery whose target has room, in this order:
@@ -76,7 +77,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     private Instant trustedUntil = Instant.MIN;
     private int inFlight;
     private int retriesInFlight;
-    private int passes;
+    private int retriesPassedInARow;
     private boolean serving;
     private EventLoop.@Nullable Timer timer;
 
@@ -94,8 +95,9 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         /// Replicates the pause, and whether a destination with a fixed target is down.
         void replicate(Instant pausedUntil, boolean down);
 
-        /// When the next request may be made, if requests must be far apart. Each of them then
-        /// takes all waiting deliveries.
+        /// Returns the earliest time of the next request, for a destination whose requests must be
+        /// far apart, such as calls to one phone. Each such request is a digest of all waiting
+        /// deliveries.
         default Optional<Instant> turn() {
             return Optional.empty();
         }
@@ -148,8 +150,8 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         serve();
     }
 
-    /// Applies recovered or replicated state. A member with a recent success ignores a reported
-    /// outage, because its network path may differ.
+    /// Applies a pause and an outage that a peer or an earlier process has reported. A member with
+    /// a recent success ignores the outage, because its network path may differ.
     public void applyReplicated(Instant pauseEnd, boolean down) {
         if (down && !fixedTarget.isDown() && !trustedUntil.isAfter(loop.now())) {
             fixedTarget.markDown();
@@ -248,6 +250,8 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         target.endBackoffs().forEach(QueuedDelivery::destinationRecovered);
     }
 
+    /// Grants permits until no waiting delivery can have one. A call from within a grant returns at
+    /// once, because the running loop will see its change.
     private void serve() {
         if (serving) {
             return;
@@ -279,17 +283,18 @@ public final class DestinationQueue<V extends QueuedDelivery> {
             serveAfter(delay);
             return false;
         }
-        if (retry.isPresent() && (first.isEmpty() || passes >= MAX_PASSES)) {
-            passes = 0;
+        if (retry.isPresent() && (first.isEmpty() || retriesPassedInARow >= MAX_PASSES)) {
+            retriesPassedInARow = 0;
             grant(retry.get());
         } else {
-            passes += retry.isPresent() ? 1 : 0;
+            retriesPassedInARow += retry.isPresent() ? 1 : 0;
             grant(first.orElseThrow());
         }
         return true;
     }
 
-    /// Skips only targets with a request in flight, so the search is short.
+    /// Returns the first waiting delivery of a priority whose target has room. Only targets with a
+    /// request in flight are skipped, so the search is short.
     private Optional<Position<V>> next(Priority priority) {
         boolean retry = priority.isRetry();
         if (retry
@@ -305,6 +310,8 @@ public final class DestinationQueue<V extends QueuedDelivery> {
                                 && (target.equals(fixedTarget) || target.inFlight() < free));
     }
 
+    /// Grants one permit: to this delivery, or to several that are then sent as one message, a
+    /// digest.
     private void grant(Position<V> next) {
         if (limiter != null) {
             limiter.take(loop.now(), tokenInterval());
@@ -340,16 +347,20 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         return digest;
     }
 
+    /// Returns how long the next request must wait for a pause, for [Owner#turn] or for the rate
+    /// limit.
     private Duration delay() {
         Instant now = loop.now();
-        Instant until = owner.turn().filter(pausedUntil::isBefore).orElse(pausedUntil);
+        Instant turn = owner.turn().orElse(pausedUntil);
+        Instant until = turn.isAfter(pausedUntil) ? turn : pausedUntil;
         if (until.isAfter(now)) {
             return Duration.between(now, until);
         }
         return limiter == null ? Duration.ZERO : limiter.delay(now, tokenInterval());
     }
 
-    /// Each member gets an equal share of the cluster's rate, because groups are spread evenly.
+    /// Returns the time between two requests of this member. Each member gets an equal share of the
+    /// cluster's rate, because groups are spread evenly.
     private Duration tokenInterval() {
         int members = Math.max(1, owner.members());
         return Duration.ofNanos((long) (1e9 / limits.rate().orElseThrow().perSecond() * members));

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/// `POST /api/v2/alerts`.
+/// Handles `POST /api/v2/alerts`, where an alert enters Tocsin. [AlertPosts] decodes the body, and
+/// [Alerting#put] stores the valid alerts in the pipeline. The response waits until they are
+/// durable.
 public final class AlertPostHandler implements PostHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AlertPostHandler.class);
     static final String PATH = "/api/v2/alerts";
@@ -41,11 +43,11 @@ public final class AlertPostHandler implements PostHandler {
     private final ApiMetrics metrics;
     private final AtomicLong warnedInMinute = new AtomicLong();
 
-    /// Posts alerts to this pipeline.
+    /// Creates a handler that stores alerts through `alerting`.
     ///
-    /// @param names which names posted labels may have
-    /// @param bounds of one alert
-    /// @param pool shares labels and annotations with the alerts already stored
+    /// @param names tests whether a label or annotation may have a name
+    /// @param bounds the size limits of one alert
+    /// @param pool shares labels and annotations with the alerts that are already stored
     public AlertPostHandler(
             Alerting alerting,
             Predicate<String> names,
@@ -88,21 +90,24 @@ public final class AlertPostHandler implements PostHandler {
         metrics.received(alerts, alerting.now());
         metrics.refused(posted.rejections());
         metrics.truncated(posted.truncated());
-        int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
+        // `put` returns the number of valid alerts that a limit has rejected.
+        int overLimit = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.rejections().lines();
         if (!problems.isEmpty()) {
             warn(problems.getFirst());
         }
-        if (leftOut > 0) {
-            problems.add(Rejections.overCapacity(leftOut, alerts, alerting.reachedLimits(alerts)));
+        if (overLimit > 0) {
+            problems.add(
+                    Rejections.overCapacity(overLimit, alerts, alerting.reachedLimits(alerts)));
         }
         if (!problems.isEmpty()) {
-            throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));
+            throw ApiException.handler(overLimit > 0 ? 503 : 400, String.join("\n", problems));
         }
         return Response.ok().build();
     }
 
-    /// Senders log only the status, and repeat their alerts, so one reason a minute is logged.
+    /// Logs why an alert was rejected, at most once a minute. A sender logs only the HTTP status,
+    /// so the reason is needed here, and it posts the same alert again and again.
     private void warn(String reason) {
         long minute = alerting.now().getEpochSecond() / 60;
         if (warnedInMinute.getAndSet(minute) != minute) {

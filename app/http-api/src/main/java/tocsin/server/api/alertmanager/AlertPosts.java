@@ -78,6 +78,8 @@ final class AlertPosts {
         return new Posted(posts.alerts, posts.rejections, posts.truncated);
     }
 
+    /// Validates one posted alert, and adds it to `alerts` or to `rejections`. Text that is too
+    /// long is shortened; labels that are too long reject the alert.
     private void accept(int index, Post post) {
         Labels posted = labels(post.labels);
         Labels labels;
@@ -89,6 +91,7 @@ final class AlertPosts {
                     "alert %d %s: %s".formatted(index, Excerpts.labels(posted), e.getMessage()));
             return;
         }
+        // As in Alertmanager, an alert that has only an end also starts then.
         Optional<OffsetDateTime> start = post.startsAt.isPresent() ? post.startsAt : post.endsAt;
         Instant startsAt = start.isPresent() ? start.get().toInstant() : now;
         Instant endsAt =
@@ -103,12 +106,12 @@ final class AlertPosts {
             rejections.invalid(labels, "at least one label pair required");
             return;
         }
-        if (!checkNames(labels, "label set", labels)
-                || !checkNames(labels, "annotations", post.annotations)) {
+        if (!acceptNames(labels, "label set", labels)
+                || !acceptNames(labels, "annotations", post.annotations)) {
             return;
         }
         Description known = pool.last(labels.fingerprintBits());
-        boolean timedOut = post.endsAt.isEmpty();
+        boolean endsByTimeout = post.endsAt.isEmpty();
         Description description =
                 known != null && isRefresh(known, labels, post) ? known : describe(labels, post);
         if (bounds.excess(description).isPresent()) {
@@ -128,7 +131,7 @@ final class AlertPosts {
                         description.annotations(),
                         description.generatorUrl());
         alerts.add(
-                new Alert(pooled, startsAt, endsAt, now, timedOut)
+                new Alert(pooled, startsAt, endsAt, now, endsByTimeout)
                         .withOffsets(offset(start), offset(post.endsAt)));
     }
 
@@ -136,7 +139,9 @@ final class AlertPosts {
         return time.isPresent() ? time.get().getOffset() : ZoneOffset.UTC;
     }
 
-    private boolean checkNames(Labels alert, String kind, Labels labels) {
+    /// Returns whether all names of `labels` are valid. If one is not, it records the rejection of
+    /// the alert.
+    private boolean acceptNames(Labels alert, String kind, Labels labels) {
         for (int i = 0; i < labels.size(); i++) {
             if (!names.test(labels.name(i))) {
                 rejections.invalid(
@@ -164,7 +169,8 @@ final class AlertPosts {
         return pool.texts().of(BodyReader.wellFormed(text));
     }
 
-    /// Jackson has already interned the names.
+    /// Returns the labels with shared copies of their values. Jackson has already interned the
+    /// names.
     private Labels interned(Labels labels) {
         var pairs = new String[2 * labels.size()];
         for (int i = 0; i < labels.size(); i++) {
@@ -174,7 +180,8 @@ final class AlertPosts {
         return Labels.ofSorted(pairs);
     }
 
-    /// Prometheus sends labels sorted and without empty values, so they rarely need a copy.
+    /// Makes labels of alternating names and values. Prometheus sends them sorted and without empty
+    /// values, and then they are used without a copy.
     private static Labels labels(String[] pairs) {
         for (int i = 0; i < pairs.length; i += 2) {
             if (pairs[i + 1].isEmpty()
@@ -188,7 +195,7 @@ final class AlertPosts {
     /// One alert as posted.
     private static final class Post {
         private String[] labels = NO_PAIRS;
-        private boolean labelled;
+        private boolean hasLabels;
         private Labels annotations = Labels.EMPTY;
         private Optional<OffsetDateTime> startsAt = Optional.empty();
         private Optional<OffsetDateTime> endsAt = Optional.empty();
@@ -219,7 +226,7 @@ final class AlertPosts {
             }
             var post = new Post();
             reader.object(key -> field(post, key));
-            if (!post.labelled) {
+            if (!post.hasLabels) {
                 throw reader.required(index + ".labels");
             }
             if (post.generatorUrl.equals(lastUrl)) {
@@ -237,10 +244,11 @@ final class AlertPosts {
             return post;
         }
 
+        /// Reads the value of one key, which is in lower case. Returns false if the key is unknown.
         private boolean field(Post post, String key) throws IOException {
             switch (key) {
                 case "labels" -> {
-                    post.labelled = !reader.isNull();
+                    post.hasLabels = !reader.isNull();
                     post.labels = reader.pairs();
                 }
                 case "annotations" -> post.annotations = Labels.annotations(reader.pairs());
