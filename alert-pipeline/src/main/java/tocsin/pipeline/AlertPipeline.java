@@ -610,8 +610,8 @@ public final class AlertPipeline {
         return alerts.put(posted);
     }
 
-    /// Like [#put], for the alerts that this member raises about heartbeats, schedules and
-    /// problems. Unlike a post, these are no sign that senders can reach this member.
+    /// Like [#put], for the alerts that this member raises about heartbeats, schedules, silences
+    /// and problems. Unlike a post, these are no sign that senders can reach this member.
     CompletableFuture<Integer> putNotices(List<Alert> notices) {
         return alerts.put(notices);
     }

@@ -44,6 +44,8 @@ public final class TeamRoutesReader {
     /// A team's routes, with its `on_call` and `outbox`.
     public record Read(RoutingFragment routing, OnCallConfig onCall) {}
 
+    /// Creates a reader beside one `alertmanager.yml`.
+    ///
     /// @param base the server's configuration
     public TeamRoutesReader(
             MatcherParser matchers,

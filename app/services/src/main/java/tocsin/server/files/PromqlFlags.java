@@ -21,6 +21,8 @@ public record PromqlFlags(Duration lookback, Collection<String> features) {
                 features.contains("promql-binop-fill-modifiers"));
     }
 
+    /// How an engine evaluates under these flags.
+    ///
     /// @param subqueryStep the global evaluation interval
     public EngineOptions engineOptions(Supplier<Duration> subqueryStep) {
         return new EngineOptions(

@@ -23,8 +23,8 @@ public final class InhibitLint {
     private InhibitLint() {}
 
     /// Checks the rules of one file.
-///
-/// @param nodes the place of each rule
+    ///
+    /// @param nodes the place of each rule
     public static void check(List<InhibitRule> rules, List<YamlNode> nodes, Problems problems) {
         for (int i = 0; i < rules.size(); i++) {
             Optional<String> mistake =

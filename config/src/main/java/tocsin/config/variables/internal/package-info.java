@@ -1,4 +1,4 @@
-/// Environment variables in configuration and rule files.
+/// Environment variables in configuration and rule files. This package is not API.
 @NullMarked
 package tocsin.config.variables.internal;
 
