@@ -6,6 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding;
 import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.Stage;
 import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
@@ -130,13 +131,17 @@ public record ExplainReport(
             return ofReceiver.get();
         }
         Cause outcome = outcome();
+        Optional<String> sequence = sequence();
+        return sequence.isEmpty() || outcome.text().contains(sequence.get())
+                ? outcome
+                : outcome.and(sequence.get());
+    }
+
+    private Optional<String> sequence() {
         return alerts.stream()
                 .filter(alert -> alert.changedWithin(RECENT_ALERT, at))
                 .flatMap(alert -> alert.sequence().stream())
-                .findFirst()
-                .filter(clause -> !outcome.text().contains(clause))
-                .map(outcome::and)
-                .orElse(outcome);
+                .findFirst();
     }
 
     /// A copy that answers a question about a receiver.
@@ -269,14 +274,18 @@ public record ExplainReport(
                         .filter(each -> each.reason() != Reason.SENT)
                         .findFirst()
                         .orElseThrow();
-        return new Cause(
-                example.reason(),
-                "%s: %s and %s (%s)"
+        String tally =
+                "%s: %s and %s"
                         .formatted(
                                 all,
                                 String.join(", ", parts.subList(0, parts.size() - 1)),
-                                parts.getLast(),
-                                asClause(example.text())));
+                                parts.getLast());
+        // The sequence says more than the timer that the newest alert waited for.
+        boolean isExplained =
+                sequence().isPresent() && Verdicts.stage(example.reason()) == Stage.GROUP;
+        return new Cause(
+                example.reason(),
+                isExplained ? tally : tally + " (" + asClause(example.text()) + ")");
     }
 
     /// An alert's labels without those that all have in common.

@@ -1,5 +1,7 @@
 package tocsin.config.lint.internal;
 
+import tocsin.labels.Matcher;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,24 +12,27 @@ import java.util.Set;
 /// for one file is limited, and nothing is found beyond that limit.
 final class Coverage {
     /// Enough to compare each of 3,000 sibling routes with all earlier ones.
-    private static final int MAX_STEPS = 5_000_000;
+    private static final int MAX_STEPS = 10_000_000;
 
+    /// What a search for a contradiction costs, besides the size of its matchers.
     private static final int STEPS_OF_A_PROOF = 500;
 
     /// The most selections whose union is analysed.
     private static final int MAX_UNION = 12;
 
-    private int steps;
+    private long steps;
 
     /// The positions of the takers that leave none of the alerts; empty if some alert may be left.
     List<Integer> find(Selection alerts, List<Selection> takers) {
         var overlapping = new ArrayList<Integer>();
-        for (int i = 0; i < takers.size() && spend(1); i++) {
+        for (int i = 0;
+                i < takers.size() && spend(Math.max(1, takers.get(i).values().size()));
+                i++) {
             switch (compareValues(alerts, takers.get(i))) {
                 case DISJOINT -> {}
                 case PARTLY -> overlapping.add(i);
                 case POSSIBLY_ALL -> {
-                    if (spend(STEPS_OF_A_PROOF) && alerts.isWithin(takers.get(i))) {
+                    if (isWithin(alerts, takers.get(i))) {
                         return List.of(i);
                     }
                     overlapping.add(i);
@@ -72,7 +77,7 @@ final class Coverage {
     /// An alert escapes the first taker by failing one of its matchers, and the others must take
     /// it.
     private boolean leavesNone(Selection alerts, List<Selection> all, List<Integer> takers) {
-        if (!spend(STEPS_OF_A_PROOF)) {
+        if (!canAfford(alerts)) {
             return false;
         }
         if (alerts.isEmpty() || takers.isEmpty()) {
@@ -83,7 +88,28 @@ final class Coverage {
                 .allMatch(matcher -> leavesNone(alerts.without(matcher), all, others));
     }
 
-    private boolean spend(int work) {
+    private boolean isWithin(Selection alerts, Selection taker) {
+        for (Matcher matcher : taker.matchers()) {
+            if (alerts.matchers().contains(matcher)) {
+                continue;
+            }
+            Selection escaping = alerts.without(matcher);
+            if (!canAfford(escaping) || !escaping.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Counts the work of searching a selection for a contradiction. False once the limit is
+    /// reached.
+    boolean canAfford(Selection alerts) {
+        long size =
+                alerts.matchers().stream().mapToLong(matcher -> 1 + matcher.value().length()).sum();
+        return spend(STEPS_OF_A_PROOF + size * alerts.matchers().size());
+    }
+
+    private boolean spend(long work) {
         if (steps > MAX_STEPS) {
             return false;
         }

@@ -6,6 +6,7 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.internal.Contradictions;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -32,7 +33,10 @@ public final class InhibitLint {
             boolean isFirstHalf =
                     i + 1 < rules.size() && checkSplit(rules.get(i), rules.get(i + 1)).isPresent();
             if (mistake.isEmpty() && !isFirstHalf) {
-                mistake = check(rules.get(i));
+                // A check must not make a valid file too large.
+                try (var _ = RequestMemory.uncharged()) {
+                    mistake = check(rules.get(i));
+                }
             }
             if (mistake.isPresent()) {
                 problems.advise(nodes.get(i), mistake.get());
@@ -89,11 +93,10 @@ public final class InhibitLint {
                             + " other, so the rule mutes nothing; give the two sides different"
                             + " matchers");
         }
+        List<Matcher> ofBoth = source.and(target).matchers();
         for (String label : rule.equal()) {
             List<Matcher> ofLabel =
-                    source.and(target).matchers().stream()
-                            .filter(matcher -> matcher.name().equals(label))
-                            .toList();
+                    ofBoth.stream().filter(matcher -> matcher.name().equals(label)).toList();
             if (Contradictions.find(ofLabel).isPresent()) {
                 return Optional.of(
                         "source and target always differ in %s, so the rule mutes nothing; remove %s from equal"

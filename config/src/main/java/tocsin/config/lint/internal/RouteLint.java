@@ -5,6 +5,7 @@ import static tocsin.labels.Quoting.quote;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.internal.Contradictions;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -30,9 +31,12 @@ public final class RouteLint {
     /// Checks a route and all below it.
     public static void check(WrittenRoute top, IntervalLint intervals, Problems problems) {
         var lint = new RouteLint(intervals, problems);
-        Selection own = Selection.of(top.spec().matchers());
-        if (lint.canMatch(top, own, Selection.ALERTS)) {
-            lint.checkReachable(top, Selection.ALERTS.and(own));
+        // The limit on work also limits memory, and a check must not make a valid file too large.
+        try (var _ = RequestMemory.uncharged()) {
+            Selection own = Selection.of(top.spec().matchers());
+            if (lint.canMatch(top, own, Selection.ALERTS)) {
+                lint.checkReachable(top, Selection.ALERTS.and(own));
+            }
         }
     }
 
@@ -43,10 +47,13 @@ public final class RouteLint {
         var stoppingSelections = new ArrayList<Selection>();
         for (WrittenRoute child : route.children()) {
             Selection own = Selection.of(child.spec().matchers());
+            Selection ofChild = alerts.and(own);
+            if (!coverage.canAfford(ofChild)) {
+                return;
+            }
             if (!canMatch(child, own, alerts)) {
                 continue;
             }
-            Selection ofChild = alerts.and(own);
             List<Integer> takers = coverage.find(ofChild, stoppingSelections);
             if (!takers.isEmpty()) {
                 reportShadowed(child, takers.stream().map(stopping::get).toList());

@@ -119,10 +119,4 @@ record Selection(List<Matcher> matchers, Map<String, Set<String>> values) {
     boolean isEmpty() {
         return contradiction().isPresent();
     }
-
-    /// Whether every alert of this selection is in another. It is false where that is hard to tell.
-    boolean isWithin(Selection other) {
-        return other.matchers.stream()
-                .allMatch(matcher -> matchers.contains(matcher) || without(matcher).isEmpty());
-    }
 }
