@@ -76,6 +76,7 @@ class ExplainFirstLineTest {
               - {matchers: [team=split], receiver: web, continue: true}
               - {matchers: [team=split, job=api], receiver: pager, active_time_intervals: [never]}
               - {matchers: [region=north], receiver: web}
+              - {matchers: ["zone='dmz'"], receiver: pager}
               - {matchers: [priority=urgent], receiver: pager}
             inhibit_rules:
             - {source_matchers: [alertname=RackDown], target_matchers: [alertname=SwitchDown]}
@@ -140,6 +141,7 @@ class ExplainFirstLineTest {
                 "Upgrade",
                 "SwitchDown",
                 "Unranked priority=low",
+                "Quoted zone=dmz",
                 "PodDown",
                 "MysqlDown instance=db3:9104",
                 "Toner team=office",
@@ -340,6 +342,7 @@ class ExplainFirstLineTest {
                     Till | even with continue: true
                     Proxy | no label env
                     Ledger | env="staging"
+                    Quoted | single quotes are part
                     Unranked | it has priority="low"
                     Owl | in Asia/Tokyo is outside
                     Apple | no label cluster

@@ -276,6 +276,11 @@ class ScopedSeriesTest {
                 .doesNotContain("Vault", foreign, source);
         assertThat(shop.get("/api/tocsin/v1/explain?fingerprint=" + foreign).status())
                 .isEqualTo(404);
+        String byReceiver = "/api/tocsin/v1/explain?receiver=team.pager";
+        assertThat(admin.text(byReceiver)).contains(foreign);
+        assertThat(shop.text(byReceiver))
+                .contains("Shared")
+                .doesNotContain("Vault", foreign, source);
         assertThat(shop.get("/alerts/" + foreign + "/why").status()).isEqualTo(404);
         assertThat(shop.text("/api/tocsin/v1/history?fingerprint=" + foreign).strip())
                 .isEqualTo("[]");

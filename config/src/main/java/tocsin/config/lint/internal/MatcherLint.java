@@ -114,10 +114,10 @@ public final class MatcherLint {
     /// Mistakes that are the same for literals and regular expressions.
     private static Optional<String> checkText(String value) {
         if (QUOTED.matcher(value).matches()) {
-            return mistake(
-                    "the quotes are part of the value %s, so no label will have it; only one pair"
-                            + " of double quotes is removed",
-                    value);
+            String bare = quote(value.substring(1, value.length() - 1));
+            return Optional.of(
+                    "the quotes are part of the value %s, so no label will have it; write %s"
+                            .formatted(quote(value), bare));
         }
         if (value.contains("{{")) {
             return mistake(

@@ -82,6 +82,9 @@ record Unmet(String text, boolean isSlight) {
             return elsewhere(failed, labels);
         }
         String actual = labels.get(failed.name());
+        if (failed.value().equals("'" + actual + "'")) {
+            return Optional.of("single quotes are part of the value");
+        }
         List<String> wanted =
                 Stream.of(failed.value().split("[|,]", MAX_ALTERNATIVES))
                         .map(each -> SYNTAX.matcher(each).replaceAll(""))
