@@ -1,5 +1,6 @@
 package tocsin.config.internal;
 
+import tocsin.config.AlertmanagerFile;
 import tocsin.integration.TemplateWording;
 import tocsin.template.TemplateData;
 import tocsin.template.TemplateException;

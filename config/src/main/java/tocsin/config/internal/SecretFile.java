@@ -33,12 +33,15 @@ public record SecretFile(Scalar field, Path config) {
     private static final Pattern PLACEHOLDER = Pattern.compile("<[A-Za-z _-]+>");
 
     /// A URL or a token, which a user has put where the name of its file belongs.
-    private static final Pattern SECRET_ITSELF = Pattern.compile("(?s).*://.*|[^/.]{16,}");
+    private static final Pattern SECRET_ITSELF =
+            Pattern.compile("(?s).*://.*|(?=(\\D*+\\d){4})[^/.]{16,}");
 
     /// Whether the file can be used.
     public enum State {
         READABLE,
         MISSING,
+        /// No file has the name, which looks like the secret itself and must not be shown.
+        NOT_A_NAME,
         DENIED,
         DIRECTORY,
         EMPTY
@@ -75,8 +78,16 @@ public record SecretFile(Scalar field, Path config) {
         return files;
     }
 
-    /// Looks at the file now. Some fields resolve a relative name against the working directory.
+    /// Looks at the file now.
     public State state() {
+        State found = lookUp();
+        return found == State.MISSING && SECRET_ITSELF.matcher(field.text()).matches()
+                ? State.NOT_A_NAME
+                : found;
+    }
+
+    /// Some fields resolve a relative name against the working directory.
+    private State lookUp() {
         try {
             State beside = stateOf(config.toAbsolutePath().resolveSibling(field.text()));
             State here = stateOf(Path.of(field.text()));
@@ -112,12 +123,11 @@ public record SecretFile(Scalar field, Path config) {
         String message =
                 switch (state) {
                     case READABLE -> "";
-                    case MISSING ->
-                            SECRET_ITSELF.matcher(field.text()).matches()
-                                    ? "no file has this name, which looks like the secret itself"
-                                            + consequence
-                                            + "remove _file from the key"
-                                    : file + " does not exist" + consequence + "create or mount it";
+                    case MISSING -> file + " does not exist" + consequence + "create or mount it";
+                    case NOT_A_NAME ->
+                            "no file has this name, which looks like the secret itself"
+                                    + consequence
+                                    + "remove _file from the key";
                     case DENIED ->
                             "this user may not read "
                                     + file

@@ -283,9 +283,10 @@ class CliTest {
                                  - 0 inhibit rules
                                  - 4 receivers
                                  - 0 templates
+                                Note: %s:12: receiver "pager" has no integration, so the alerts of its routes are discarded; add one, or route them to "null"
 
                                 """
-                                        .formatted(config),
+                                        .formatted(config, config),
                                 ""));
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.out()).contains("FAILED", "bad.yml:1");

@@ -96,13 +96,14 @@ public final class Explain implements Callable<Integer> {
         return 0;
     }
 
-    /// That nothing matches is an answer too. Scripts still get a failure, and no JSON.
+    /// That nothing matches is an answer too. Scripts still get a failure, and nothing on standard
+    /// output.
     private int nothingFound(JsonNode report, ReportPrinter out) {
         if (globals.wantsJson()) {
             throw new CommandException(report.path("error").asText());
         }
         globals.streams()
-                .out()
+                .err()
                 .print(TerminalStream.oneLine(out.local(report.path("error").asText())) + "\n");
         return 1;
     }

@@ -71,11 +71,16 @@ final class UnusedNotes {
                             + " mute_time_intervals or active_time_intervals, or remove it",
                     notes);
         }
-        for (SecretFile secret : files.server().secrets()) {
-            if (secret.state() == SecretFile.State.MISSING) {
-                secret.problem(SecretFile.State.MISSING)
-                        .ifPresent(text -> notes.add("on this machine, " + text));
-            }
+        List<String> missing =
+                files.server().secrets().stream()
+                        .filter(secret -> secret.state() == SecretFile.State.MISSING)
+                        .map(secret -> quote(secret.field().text()))
+                        .distinct()
+                        .toList();
+        if (!missing.isEmpty()) {
+            notes.add(
+                    "the server needs these secret files, which are not on this machine: "
+                            + String.join(", ", missing));
         }
         return notes.stream().map(note -> "Note: " + note).toList();
     }

@@ -225,7 +225,7 @@ final class CheckConfigTest {
     void whatNothingUsesIsOnlyANote() throws IOException {
         assertThat(check("", "", true).out())
                 .doesNotContain("gets no alerts")
-                .contains("absent.url\" does not exist");
+                .contains("not on this machine: \"absent.url\"");
         Files.writeString(
                 folder.resolve("alertmanager.yml"),
                 "time_intervals: [{name: night}]",
