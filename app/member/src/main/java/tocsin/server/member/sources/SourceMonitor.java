@@ -173,15 +173,8 @@ final class SourceMonitor {
 
     /// Without a majority, only the samples of another source show that senders can reach it.
     private boolean isListening(Situation at) {
-        Instant recently =
-                at.now()
-                        .minus(
-                                at.config()
-                                        .settings()
-                                        .sourceTimeout()
-                                        .shortest()
-                                        .multipliedBy(3)
-                                        .dividedBy(4));
+        Duration shortest = at.config().settings().sourceTimeout().shortest();
+        Instant recently = at.now().minus(shortest.multipliedBy(3).dividedBy(4));
         return at.completeSince() != SampleCoverage.NONE
                 && Duration.between(checkedAt, at.now()).abs().compareTo(PAUSE) < 0
                 && at.isInMajority() == wasInMajority
