@@ -71,7 +71,7 @@ final class AlertingReader {
                 new Endpoint(
                         fields.parsed("scheme", AlertingReader::scheme).orElse("http"),
                         fields.text("path_prefix", "/"),
-                        positive(fields, "timeout", TIMEOUT));
+                        PositiveDuration.read(fields, "timeout", TIMEOUT));
         List<RelabelRule> relabel = RelabelReader.read(fields, "relabel_configs");
         var set =
                 new AlertmanagerSet(
@@ -108,14 +108,6 @@ final class AlertingReader {
             throw new IllegalArgumentException("expected http or https, found \"" + text + "\"");
         }
         return text;
-    }
-
-    private static Duration positive(Fields fields, String key, Duration otherwise) {
-        Duration duration = fields.duration(key).orElse(otherwise);
-        if (!duration.isPositive()) {
-            fields.problem(key, "must be greater than zero");
-        }
-        return duration;
     }
 
     private List<Discovery> discoveries(Fields fields, boolean asWritten) {
@@ -174,7 +166,11 @@ final class AlertingReader {
             fields.problem("port", "expected a number from 1 to " + MAX_PORT);
         }
         var dns =
-                new Dns(names, kind, (int) port, positive(fields, "refresh_interval", DNS_REFRESH));
+                new Dns(
+                        names,
+                        kind,
+                        (int) port,
+                        PositiveDuration.read(fields, "refresh_interval", DNS_REFRESH));
         if (kind == Dns.Kind.SRV && port > 0) {
             fields.withoutEffect("an SRV record has its own port; set type to A", "port");
         }
@@ -207,7 +203,9 @@ final class AlertingReader {
         }
         var files =
                 new Discovery.Files(
-                        folder, globs, positive(fields, "refresh_interval", FILES_REFRESH));
+                        folder,
+                        globs,
+                        PositiveDuration.read(fields, "refresh_interval", FILES_REFRESH));
         fields.done("file_sd_configs");
         return files;
     }
@@ -220,7 +218,7 @@ final class AlertingReader {
         var found =
                 new Discovery.Http(
                         url,
-                        positive(fields, "refresh_interval", HTTP_REFRESH),
+                        PositiveDuration.read(fields, "refresh_interval", HTTP_REFRESH),
                         http.amongOthers(fields));
         fields.done("http_sd_configs");
         return found;

@@ -9,7 +9,7 @@ import java.util.Locale;
 public final class CalendarRanges {
     private static final List<String> DAYS =
             List.of("sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday");
-    private static final List<String> MONTHS =
+    static final List<String> MONTHS =
             List.of(
                     "january",
                     "february",

@@ -2,14 +2,12 @@ package tocsin.config.internal;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -106,15 +104,7 @@ public record PerSource(
     }
 
     private static List<Matcher> matchers(Fields fields, List<String> labels) {
-        var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "config");
-        var matchers = new ArrayList<Matcher>();
-        for (String text : fields.texts("matchers")) {
-            try {
-                matchers.addAll(parser.list(text));
-            } catch (IllegalArgumentException e) {
-                fields.problem("matchers", String.valueOf(e.getMessage()));
-            }
-        }
+        List<Matcher> matchers = SilencesReader.matchers(fields);
         matchers.stream()
                 .filter(each -> !labels.contains(each.name()))
                 .forEach(each ->

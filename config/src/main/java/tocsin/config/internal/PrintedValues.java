@@ -32,20 +32,6 @@ final class PrintedValues {
     private static final Text HIDDEN = new Text("<secret>");
     private static final Set<String> YES = Set.of("true", "yes", "on", "y");
     private static final Pattern LOGIN = Pattern.compile("://([^/@:]*):[^/@]*@");
-    private static final List<String> MONTHS =
-            List.of(
-                    "january",
-                    "february",
-                    "march",
-                    "april",
-                    "may",
-                    "june",
-                    "july",
-                    "august",
-                    "september",
-                    "october",
-                    "november",
-                    "december");
 
     /// PagerDuty's default details.
     private static final Map<String, String> DETAILS =
@@ -190,7 +176,7 @@ final class PrintedValues {
     private static String months(String text) {
         var numbers = new ArrayList<String>();
         for (String end : text.toLowerCase(Locale.ROOT).split(":", 2)) {
-            int month = MONTHS.indexOf(end);
+            int month = CalendarRanges.MONTHS.indexOf(end);
             numbers.add(month < 0 ? end : Integer.toString(month + 1));
         }
         return range(String.join(":", numbers));

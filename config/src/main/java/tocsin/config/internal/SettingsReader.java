@@ -105,10 +105,7 @@ final class SettingsReader {
 
     private static Evaluation evaluation(Fields fields) {
         Evaluation defaults = Read.DEFAULTS.evaluation();
-        Duration interval = fields.duration("interval").orElse(defaults.interval());
-        if (!interval.isPositive()) {
-            fields.problem("interval", "must be greater than zero");
-        }
+        Duration interval = PositiveDuration.read(fields, "interval", defaults.interval());
         var read =
                 new Evaluation(
                         interval,

@@ -50,7 +50,7 @@ final class ShadowRulesReader {
                                 ? selectors(fields, "groups")
                                 : List.of(selector(Optional.empty(), Optional.of("*"))),
                         selectors(fields, "live"),
-                        positive(fields, "interval", INTERVAL),
+                        PositiveDuration.read(fields, "interval", INTERVAL),
                         fields.duration("tolerance").orElse(TOLERANCE),
                         Set.copyOf(fields.texts("ignore_labels")));
         if (section.groups().isEmpty()) {
@@ -72,7 +72,7 @@ final class ShadowRulesReader {
                 new Server(
                         urls(fields, "urls"),
                         urls(fields, "query_urls"),
-                        positive(fields, "timeout", TIMEOUT),
+                        PositiveDuration.read(fields, "timeout", TIMEOUT),
                         http.read(fields, "http_config", HttpSettings.DEFAULT));
         fields.done("servers");
         return server;
@@ -92,14 +92,6 @@ final class ShadowRulesReader {
             }
         }
         return urls;
-    }
-
-    private static Duration positive(Fields fields, String key, Duration otherwise) {
-        Duration duration = fields.duration(key).orElse(otherwise);
-        if (!duration.isPositive()) {
-            fields.problem(key, "must be greater than zero");
-        }
-        return duration;
     }
 
     private List<Selector> selectors(Fields section, String key) {

@@ -133,7 +133,7 @@ final class StoragesReader {
         var query =
                 new Source.Query(
                         urls(fields, false),
-                        timeout(fields),
+                        PositiveDuration.read(fields, "timeout", TIMEOUT),
                         acceptsPartial(fields),
                         http(fields, false),
                         language(fields));
@@ -192,7 +192,7 @@ final class StoragesReader {
         var read =
                 new Source.Read(
                         urls(fields, true),
-                        timeout(fields),
+                        PositiveDuration.read(fields, "timeout", TIMEOUT),
                         fields.bool("chunks").orElse(true),
                         count(fields, "sample_limit", SAMPLE_LIMIT),
                         http(fields, false));
@@ -206,7 +206,7 @@ final class StoragesReader {
         var write =
                 new Write(
                         fields.parsed("url", WebUrl::http).orElseGet(() -> missing(fields, "url")),
-                        timeout(fields),
+                        PositiveDuration.read(fields, "timeout", TIMEOUT),
                         (int)
                                 queue.map(of -> count(of, "max_samples_per_send", samples))
                                         .orElse(samples)
@@ -240,14 +240,6 @@ final class StoragesReader {
             fields.problem(key, "expected a number from 1 to " + Integer.MAX_VALUE);
         }
         return count;
-    }
-
-    private static Duration timeout(Fields fields) {
-        Duration timeout = fields.duration("timeout").orElse(TIMEOUT);
-        if (!timeout.isPositive()) {
-            fields.problem("timeout", "must be greater than zero");
-        }
-        return timeout;
     }
 
     private static URI missing(Fields fields, String key) {

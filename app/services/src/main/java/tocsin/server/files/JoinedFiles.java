@@ -7,6 +7,7 @@ import tocsin.config.internal.SecretFile;
 import tocsin.config.internal.Settings;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.problem.LastResort;
@@ -125,10 +126,12 @@ public record JoinedFiles(
 
     /// What is meant to notify a person and cannot.
     private List<DeadEnd> deadEnds() {
-        return ConfiguredReach.deadEnds(
-                pipeline.route(),
-                ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall),
-                settings().problems());
+        return ConfiguredReach.deadEnds(pipeline.route(), reach(), settings().problems());
+    }
+
+    /// Where the alerts of each receiver can go, as far as the files say.
+    public Reach reach() {
+        return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
     }
 
     /// The settings of `tocsin.yml`.

@@ -4,8 +4,6 @@ import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Place;
-import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.problem.AlarmRouter;
 import tocsin.pipeline.internal.problem.Audience;
 import tocsin.pipeline.internal.problem.RouteFacts;
@@ -42,9 +40,8 @@ final class AlarmForecast {
     private record Result(ProblemKind kind, Set<String> hearing, boolean stopsWatchdog) {}
 
     private AlarmForecast(JoinedFiles files) {
-        PipelineConfig config = files.pipeline();
-        routes = new RouteFacts(config.route());
-        reach = ConfiguredReach.offline(config.receivers(), config.outbox(), files.onCall());
+        routes = new RouteFacts(files.pipeline().route());
+        reach = files.reach();
         settings = files.settings().problems();
         teamLabel = files.settings().general().scopes().teamLabel();
     }

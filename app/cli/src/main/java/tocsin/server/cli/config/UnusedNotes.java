@@ -95,7 +95,7 @@ final class UnusedNotes {
         boolean hasCatchAll =
                 root.children().stream()
                         .anyMatch(child -> child.matchers().isEmpty() && child.continues());
-        Reach reach = reach(files);
+        Reach reach = files.reach();
         for (YamlNode item : definitions) {
             String name = name(item);
             boolean isRouted = belowRoot.contains(name);
@@ -122,11 +122,6 @@ final class UnusedNotes {
         }
     }
 
-    private static Reach reach(JoinedFiles files) {
-        return ConfiguredReach.offline(
-                files.pipeline().receivers(), files.pipeline().outbox(), files.onCall());
-    }
-
     private static String name(YamlNode definition) {
         return Fields.of(definition, new Problems()).text("name", "");
     }
@@ -137,7 +132,7 @@ final class UnusedNotes {
 
     private static Set<String> usedReceivers(JoinedFiles files) {
         var used = new HashSet<>(ConfiguredReach.routed(files.pipeline().route()));
-        used.addAll(reach(files).othersOfAll(used));
+        used.addAll(files.reach().othersOfAll(used));
         for (Schedule schedule : files.onCall().schedules().values()) {
             used.add(schedule.fallback());
             schedule.people()
