@@ -583,6 +583,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     }
 
     @Override
+    public boolean closesIncidents() {
+        return integration.closesIncidents();
+    }
+
+    @Override
     public Duration targetPause(Plan.Send send) {
         lastTarget = target();
         if (lastTarget.isPresent()) {

@@ -110,6 +110,28 @@ record DeliveryStore(
         }
     }
 
+    /// Has alerts sent again that began anew since their notification, if a member died during an
+    /// attempt in between. That attempt may have delivered their resolution.
+    ///
+    /// @return whether there were any
+    boolean recordReturned(LogKey key, Duration repeatInterval) {
+        Optional<LogEntry> last = leases.isAbandoned(key) ? log.last(key) : Optional.empty();
+        if (last.isEmpty()) {
+            return false;
+        }
+        var returned = new HashSet<Fingerprint>();
+        for (Fingerprint id : last.get().notified()) {
+            Alert alert = alerts.apply(id);
+            if (alert != null && Continuity.isNew(alert, last.get().at(), Evidence.END_FLUSHED)) {
+                returned.add(id);
+            }
+        }
+        if (!returned.isEmpty()) {
+            log.doubt(key, snapshot(key), returned, repeatInterval);
+        }
+        return !returned.isEmpty();
+    }
+
     /// Records notified alerts that resolved without a notification, so that their next occurrence
     /// counts as new. Members write in rank order, unless the entry has changed by then.
     ///

@@ -152,6 +152,9 @@ final class PendingNotification {
                 due.add(id);
             }
         }
+        if (integration.sendResolved() && store.recordReturned(key, repeatInterval())) {
+            log = store.snapshot(key);
+        }
         entry.filter(Letter::isOpen).ifPresent(found -> due.addAll(found.firing()));
         copies.keySet().removeIf(id -> !due.contains(id) && !open.contains(id));
         entry.ifPresent(

@@ -169,6 +169,14 @@ final class SendLeases {
         return !member.equals(peers.self()) && peers.live().contains(member);
     }
 
+    /// Whether the last lease has no log entry, and the process that took it is gone.
+    boolean isAbandoned(LogKey key) {
+        return unrecorded(key)
+                .filter(lease ->
+                        isOwn(lease) ? !inherited.containsKey(key) : !isLivePeer(lease.holder()))
+                .isPresent();
+    }
+
     boolean isLastHolder(LogKey key) {
         return map.get(key).filter(this::isOwn).isPresent();
     }

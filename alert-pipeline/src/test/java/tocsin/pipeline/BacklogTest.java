@@ -3,6 +3,8 @@ package tocsin.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import tocsin.alert.Alert;
 import tocsin.notify.Delivery;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Alerts that resolve while their notification waits are delivered late or dead-lettered.
 final class BacklogTest {
@@ -160,5 +163,61 @@ final class BacklogTest {
         world.answer = _ -> OK;
         world.advance(45);
         assertThat(world.delivered()).containsExactly(FIRING, FIRING);
+    }
+
+    static Stream<Delivery> failures() {
+        return Stream.of(DOWN, new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "no transition"));
+    }
+
+    /// A proxy's 503, or the refusal of a later request, does not show that the incident is open.
+    @ParameterizedTest
+    @MethodSource("failures")
+    void anIncidentIsOpenedAgainAfterAnyAttemptToCloseIt(Delivery failure) {
+        world.closesIncidents = true;
+        var a = world.start("a");
+        a.post(world.firing("Down", "1"));
+        world.advance(15);
+        world.answer = request -> request.isFiring() ? OK : failure;
+        a.post(world.resolved("Down", "1"));
+        world.advance(30);
+        a.post(world.firing("Down", "1"));
+        world.advance(45);
+        assertThat(world.delivered()).containsExactly(FIRING, FIRING);
+
+        world.answer = _ -> OK;
+        a.post(world.resolved("Down", "1"));
+        world.advance(45);
+        assertThat(world.delivered()).containsExactly(FIRING, FIRING, RESOLVED);
+    }
+
+    @Test
+    void aChatThatGotNoResolutionGetsNoSecondMessage() {
+        var a = world.start("a");
+        a.post(world.firing("Down", "1"));
+        world.advance(15);
+        world.answer = request -> request.isFiring() ? OK : DOWN;
+        a.post(world.resolved("Down", "1"));
+        world.advance(30);
+        a.post(world.firing("Down", "1"));
+        world.advance(45);
+        assertThat(world.delivered()).containsExactly(FIRING);
+    }
+
+    @Test
+    void anAlertThatReturnsAfterAMemberDiedWhileResolvingItIsSentAgain() {
+        var first = world.start("a");
+        first.post(world.firing("Down", "1"));
+        world.advance(15);
+        world.answer =
+                _ -> {
+                    first.kill();
+                    return OK;
+                };
+        first.post(world.resolved("Down", "1"));
+        world.advance(30);
+        world.answer = _ -> OK;
+        world.start("a").post(world.firing("Down", "1"));
+        world.advance(45);
+        assertThat(world.delivered()).containsExactly(FIRING, RESOLVED, FIRING);
     }
 }

@@ -102,7 +102,10 @@ public final class ProviderNotifier implements Notifier {
         Delivery result =
                 HttpNotifier.run(
                         (_, _) -> provider.send(notification, render), notification, render);
-        if (result instanceof Delivered && provider.mayReorderEvents()) {
+        boolean mayHaveArrived =
+                result instanceof Delivered
+                        || (result instanceof TryLater later && later.perhapsTaken());
+        if (mayHaveArrived && provider.mayReorderEvents()) {
             spacing.accepted(notification);
         }
         details.forEach(this::record);

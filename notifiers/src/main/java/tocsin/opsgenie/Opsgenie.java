@@ -183,7 +183,8 @@ record Opsgenie(
             return new TryLater(
                     Duration.ZERO,
                     Reason.OTHER,
-                    "Opsgenie has not processed the alert's creation yet");
+                    "Opsgenie has not processed the alert's creation yet",
+                    true);
         }
         return Answers.judge(response);
     }

@@ -22,7 +22,6 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
@@ -135,8 +134,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
         }
         Map<String, Object> reply = Json.object(response.text());
         if (reply.isEmpty()) {
-            return new TryLater(
-                    Duration.ZERO, Reason.OTHER, before + "could not unmarshal JSON response");
+            return Answers.unreadable(before + "could not unmarshal JSON response");
         }
         return Boolean.TRUE.equals(reply.get("success"))
                 ? new Delivered(Map.of(), "success")

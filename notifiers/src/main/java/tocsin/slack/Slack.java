@@ -272,9 +272,7 @@ record Slack(
         // Rocket.Chat accepts Slack payloads, but responds with `success` instead of `ok`.
         Object result = reply.getOrDefault("ok", reply.getOrDefault("success", false));
         if (reply.isEmpty() || !(result instanceof Boolean ok)) {
-            return new TryLater(
-                    Duration.ZERO,
-                    Reason.OTHER,
+            return Answers.unreadable(
                     "channel \""
                             + channel
                             + "\": could not unmarshal JSON response: "

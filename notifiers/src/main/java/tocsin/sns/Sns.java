@@ -23,7 +23,6 @@ import tocsin.notify.Notification;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -90,7 +89,7 @@ final class Sns implements Provider {
         if (response.isSuccess()
                 && !response.text().isBlank()
                 && !response.text().contains("<PublishResult")) {
-            return new TryLater(Duration.ZERO, Reason.OTHER, "the response has no PublishResult");
+            return Answers.unreadable("the response has no PublishResult");
         }
         String message = element(response.body(), "Message");
         String details = message.isEmpty() ? response.body() : message;

@@ -165,8 +165,7 @@ record Telegram(
                     asked, Reason.RATE_LIMITED, "unexpected status code 429: " + details);
         }
         if (response.isSuccess() && !Boolean.TRUE.equals(reply.get("ok"))) {
-            return new TryLater(
-                    Duration.ZERO, Reason.OTHER, "unexpected response from Telegram: " + details);
+            return Answers.unreadable("unexpected response from Telegram: " + details);
         }
         if (Json.object(reply.get("parameters")).get("migrate_to_chat_id") instanceof Long chat) {
             details += "; the group has a new ID, so set chat_id to " + chat;

@@ -50,8 +50,7 @@ final class WeChat implements Provider {
                     Reason.RATE_LIMITED,
                     45_033L,
                     Reason.RATE_LIMITED);
-    private static final Delivery NO_JSON =
-            new TryLater(Duration.ZERO, Reason.OTHER, "the response is not valid JSON");
+    private static final Delivery NO_JSON = Answers.unreadable("the response is not valid JSON");
 
     private final HttpSender sender;
     private final URI api;

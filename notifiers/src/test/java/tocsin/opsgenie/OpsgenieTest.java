@@ -175,7 +175,10 @@ final class OpsgenieTest {
             var created =
                     (Delivery.Delivered) notifier.send(Fixtures.notification(Fixtures.firing("a")));
             var resolved = Fixtures.notification(created.receiverData(), Fixtures.resolved("a"));
-            assertThat(notifier.send(resolved)).isInstanceOf(Delivery.TryLater.class);
+            assertThat(notifier.send(resolved))
+                    .isInstanceOfSatisfying(
+                            Delivery.TryLater.class,
+                            later -> assertThat(later.perhapsTaken()).isTrue());
             assertThat(notifier.send(resolved)).isInstanceOf(Delivery.Delivered.class);
             assertThat(notifier.send(Fixtures.notification(Fixtures.resolved("a"))))
                     .as("someone has closed an alert whose creation was confirmed")

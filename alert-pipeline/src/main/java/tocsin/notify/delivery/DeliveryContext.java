@@ -25,6 +25,11 @@ public interface DeliveryContext {
     /// Whether the integration receives resolved alerts.
     boolean sendResolved();
 
+    /// Whether the integration opens incidents, which a resolution closes.
+    default boolean closesIncidents() {
+        return false;
+    }
+
     /// The remaining `Retry-After` of the notification's templated target, or zero.
     Duration targetPause(Plan.Send plan);
 

@@ -217,7 +217,7 @@ public final class DeliveryMachine {
             return;
         }
         retry = retry.failed();
-        boolean inDoubt = failure.kind() == SendFailure.Kind.UNKNOWN_OUTCOME;
+        boolean inDoubt = mayHaveArrived(sent.selection(), failure);
         effects.add(
                 new Effect.ReleaseLease(
                         inDoubt ? Optional.of(sent.selection()) : Optional.empty()));
@@ -240,6 +240,14 @@ public final class DeliveryMachine {
         } else {
             deadLetter(pending, failure, left);
         }
+    }
+
+    /// Whether the receiver may have acted on a failed attempt. Any attempt to close an incident
+    /// counts: it can take several requests, and a proxy can report an error after the provider has
+    /// closed it. Opening an incident that is still open costs nothing.
+    private boolean mayHaveArrived(Selection sent, SendFailure failure) {
+        return failure.kind() == SendFailure.Kind.UNKNOWN_OUTCOME
+                || (context.closesIncidents() && sent.firing().isEmpty());
     }
 
     /// Finishes a delivery that is in the notification log, or starts the next one if more is

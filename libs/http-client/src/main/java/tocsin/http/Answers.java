@@ -59,6 +59,12 @@ public final class Answers {
         };
     }
 
+    /// The result of a 2xx response whose body is not what the provider sends. A proxy may have
+    /// changed it, so the provider may have accepted the request.
+    public static Delivery unreadable(String cause) {
+        return new TryLater(Duration.ZERO, Reason.OTHER, cause, true);
+    }
+
     /// The `Retry-After` delay, capped at ten minutes because a longer pause amounts to an outage.
     public static Duration pause(Answer response) {
         return response.retryAfter().compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : response.retryAfter();
