@@ -45,8 +45,10 @@ import java.util.function.Function;
 /// Runs one test in virtual time. Each step appends input, evaluates all groups, and checks the
 /// assertions that are due before the next step.
 public final class RuleTestRun {
-    private static final Engine.Limits LIMITS =
-            new Engine.Limits(10_000, 10_000, 10_000, Duration.ofSeconds(100), 20, 0);
+    /// A rule that a member can evaluate must pass. promtool allows only 10,000 samples, but does
+    /// not count the empty steps of a subquery, as this engine does.
+    private static final Engine.Limits LIMITS = Engine.Limits.SERVER.withinHeap();
+
     private static final Duration RESEND = Duration.ofMinutes(1);
 
     private final RuleTestFile file;
