@@ -96,8 +96,8 @@ public final class EmailKind implements IntegrationKind {
         } else {
             try {
                 int colon = colon(smarthost);
-                host = smarthost.substring(0, colon).replaceAll("[\\[\\]]", "");
-                port = port(smarthost, smarthost.substring(colon + 1));
+                host = smarthost.substring(0, colon).replaceAll("[\\[\\]]", "").strip();
+                port = port(smarthost, smarthost.substring(colon + 1).strip());
             } catch (IllegalArgumentException e) {
                 settings.fields().problem("smarthost", String.valueOf(e.getMessage()));
             }

@@ -83,4 +83,19 @@ final class SmarthostAddressesTest {
                             refused -> assertThat(refused.cause()).contains("127.0.0.1 is denied"));
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1: %d", " 127.0.0.1:%d "})
+    void spacesAroundTheHostAndThePortAreIgnored(String smarthost) throws Exception {
+        try (var server = new FakeSmtpServer(Duration.ZERO, false);
+                var network = TestNetworks.network(Destinations.DEFAULT, Map.of())) {
+            String settings =
+                    "{to: a@example.org, from: b@example.org, smarthost: '%s', require_tls: false}"
+                            .formatted(smarthost.formatted(server.port()));
+            assertThat(
+                            Fixtures.read(new EmailKind(), network, settings)
+                                    .send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOf(Delivery.Delivered.class);
+        }
+    }
 }
