@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The values of `--enable-feature`. Upstream features without a meaning here are accepted too, so
 /// that existing command lines work.
@@ -56,7 +57,8 @@ final class Features {
     private static final Map<String, String> UNSUPPORTED =
             Map.of(
                     "auto-reload-config", "set --config.auto-reload-interval",
-                    "otlp-native-delta-ingestion", "use otlp-deltatocumulative",
+                    "otlp-native-delta-ingestion",
+                            "delta points are rejected unless you enable otlp-deltatocumulative",
                     "promql-per-step-stats", "query statistics have totals only",
                     "search-api", "use /api/v1/labels and /api/v1/label/NAME/values",
                     "st-storage", "use created-timestamp-zero-ingestion");
@@ -65,7 +67,7 @@ final class Features {
 
     /// Parses comma-separated lists.
     ///
-    /// @throws IllegalArgumentException if a name is unknown or unsupported
+    /// @throws IllegalArgumentException if a name is unknown
     static Set<String> read(List<String> lists) {
         String list =
                 lists.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(","));
@@ -73,16 +75,24 @@ final class Features {
             return Set.of();
         }
         for (String name : list.split(",", -1)) {
-            if (UNSUPPORTED.containsKey(name)) {
-                throw new IllegalArgumentException(
-                        "--enable-feature=" + name + " is not supported; " + UNSUPPORTED.get(name));
-            }
-            if (!KNOWN.contains(name) && !WITHOUT_EFFECT.contains(name)) {
+            if (!KNOWN.contains(name)
+                    && !WITHOUT_EFFECT.contains(name)
+                    && !UNSUPPORTED.containsKey(name)) {
                 throw new IllegalArgumentException(
                         "Unknown option '" + name + "' for --enable-feature");
             }
         }
         return Set.copyOf(Arrays.asList(list.split(",", -1)));
+    }
+
+    /// Returns a warning for each feature that Tocsin lacks. Refusing it would stop all paging.
+    static Stream<String> warnings(Set<String> names) {
+        return names.stream()
+                .filter(UNSUPPORTED::containsKey)
+                .sorted()
+                .map(name ->
+                        "--enable-feature=%s is not supported, and has no effect; %s"
+                                .formatted(name, UNSUPPORTED.get(name)));
     }
 
     /// Returns the matcher syntax.

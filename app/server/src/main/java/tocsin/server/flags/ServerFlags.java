@@ -211,7 +211,11 @@ public class ServerFlags {
                         choice("log.format", logFormat, LogFormat.class)),
                 Features.matchers(Features.read(features)),
                 texts,
-                Stream.of(overridden.stream(), web.warnings(), cluster.warnings().stream())
+                Stream.of(
+                                overridden.stream(),
+                                web.warnings(),
+                                cluster.warnings().stream(),
+                                Features.warnings(Features.read(features)))
                         .flatMap(each -> each)
                         .toList());
     }

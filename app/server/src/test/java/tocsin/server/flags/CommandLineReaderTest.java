@@ -88,7 +88,7 @@ class CommandLineReaderTest {
     }
 
     @Test
-    void everyFeatureOfPrometheusIsAcceptedOrRefusedWithAdvice() {
+    void everyFeatureOfPrometheusIsAcceptedAndOneThatIsMissingGetsAWarning() {
         String accepted =
                 """
                 concurrent-rule-eval created-timestamp-zero-ingestion delayed-compaction
@@ -111,7 +111,10 @@ class CommandLineReaderTest {
                         "promql-per-step-stats",
                         "search-api",
                         "st-storage")) {
-            assertThat(refused("--enable-feature=" + name)).contains(name + " is not supported; ");
+            assertThat(served("--enable-feature=" + name).warnings())
+                    .singleElement()
+                    .asString()
+                    .contains(name + " is not supported, and has no effect; ");
         }
     }
 
