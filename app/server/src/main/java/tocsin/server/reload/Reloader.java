@@ -12,13 +12,17 @@ import tocsin.server.member.environment.StartException;
 import tocsin.server.metrics.SelfScraping;
 import tocsin.server.storages.StoragesPart;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /// Reloads the configuration. Everything that can fail is done before the member is changed.
 public final class Reloader implements ControlPages.Reloading {
     private static final Logger LOG = LoggerFactory.getLogger(Reloader.class);
+    private static final Duration LONGEST_WAIT_FOR_START = Duration.ofMinutes(2);
 
     private final ConfigReader reader;
     private final Member member;
@@ -27,7 +31,7 @@ public final class Reloader implements ControlPages.Reloading {
     private final LoadedFiles loadedFiles;
     private final SavedSnapshot saved;
     private final ReentrantLock loading = new ReentrantLock();
-    private volatile boolean started;
+    private final CountDownLatch started = new CountDownLatch(1);
     private volatile FileSnapshot inForce = new FileSnapshot();
     private volatile Optional<String> errors = Optional.empty();
 
@@ -64,18 +68,28 @@ public final class Reloader implements ControlPages.Reloading {
         loads.started();
         first.run(() -> followers.rollbackWarnings().accept(member.config().current()));
         inForce = first;
-        started = true;
+        started.countDown();
         followers.variables().onChange(this::updateLabels);
     }
 
     @Override
     public void reload() throws ControlPages.ReloadException {
-        if (!started) {
+        if (!awaitStart()) {
             throw new ControlPages.ReloadException("the member is still starting");
         }
         Optional<String> error = reloadOrLog();
         if (error.isPresent()) {
             throw new ControlPages.ReloadException(error.get());
+        }
+    }
+
+    /// The HTTP server listens, and reports that it is ready, before the last steps of the start.
+    private boolean awaitStart() {
+        try {
+            return started.await(LONGEST_WAIT_FOR_START.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

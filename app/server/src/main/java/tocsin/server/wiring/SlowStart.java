@@ -23,8 +23,9 @@ final class SlowStart implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlowStart.class);
 
     /// An ordinary start keeps its ports closed, because scripts and load balancers take an open
-    /// port for a started member. The Prometheus Operator's probe allows about 100 seconds.
-    private static final Duration AFTER = Duration.ofSeconds(20);
+    /// port for a started member. A probe with Kubernetes's defaults restarts a pod after 20 to 30
+    /// seconds.
+    private static final Duration AFTER = Duration.ofSeconds(15);
 
     private final List<ProbeServer> servers = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();

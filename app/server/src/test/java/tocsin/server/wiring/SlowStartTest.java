@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static tocsin.testkit.Await.eventually;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +68,7 @@ class SlowStartTest {
             for (String base : bases) {
                 eventually(() -> assertThat(status(base + "/-/healthy", "none")).isEqualTo(200));
                 assertThat(status(base + "/-/healthy", "started")).isEqualTo(503);
+                assertThat(status(base + "/", "none")).isEqualTo(200);
                 assertThat(status(base + "/-/ready", "none")).isEqualTo(503);
                 assertThat(status(base + "/api/v2/alerts", "none")).isEqualTo(503);
             }
@@ -103,6 +106,46 @@ class SlowStartTest {
                             .isInstanceOf(ConnectException.class);
                 }
             }
+        }
+    }
+
+    @Test
+    void aReloadSucceedsAsSoonAsThePortIsOpen() throws Exception {
+        Path config =
+                Files.writeString(
+                        root.resolve("alertmanager.yml"),
+                        "{route: {receiver: a}, receivers: [{name: a}]}");
+        String web = "localhost:" + FreePort.find();
+        var request =
+                (CommandLineReader.Request.Serve)
+                        CommandLineReader.read(
+                                "--config.file=" + config,
+                                "--storage.path=" + root.resolve("data"),
+                                "--cluster.listen-address=",
+                                "--web.listen-address=" + web);
+        var reload =
+                HttpRequest.newBuilder(URI.create("http://" + web + "/-/reload"))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        try (var lifecycle = new Lifecycle();
+                var client = HttpClient.newHttpClient()) {
+            var start =
+                    new FutureTask<>(() ->
+                            Assembly.open(
+                                    request.options(), lifecycle, Instant.now().plusSeconds(3600)));
+            Thread.ofPlatform().daemon().start(start);
+            while (true) {
+                boolean hadEnded = start.isDone();
+                try {
+                    var response = client.send(reload, HttpResponse.BodyHandlers.ofString());
+                    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+                    break;
+                } catch (ConnectException e) {
+                    assertThat(hadEnded).as("the start ended without an open port").isFalse();
+                    Thread.sleep(1);
+                }
+            }
+            start.get();
         }
     }
 

@@ -25,6 +25,7 @@ import tocsin.server.http.WebSecurity;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -103,11 +104,21 @@ public final class ProbeServer implements AutoCloseable {
     }
 
     private static final class Starting extends Handler.Wrapper {
-        private final String path;
+        private final String prefix;
 
         Starting(String prefix, Handler alive) {
             super(alive);
-            path = prefix + "/-/healthy";
+            this.prefix = prefix;
+        }
+
+        /// Releases of the community's Alertmanager chart probe the console's first page. A browser
+        /// that asks for it must see that the member has not started.
+        private boolean hasLivenessPath(Request request) {
+            String path = Request.getPathInContext(request);
+            if (List.of("/", prefix, prefix + "/").contains(path)) {
+                return !request.getHeaders().contains(HttpHeader.ACCEPT, "text/html");
+            }
+            return path.equals(prefix + "/-/healthy");
         }
 
         @Override
@@ -117,7 +128,7 @@ public final class ProbeServer implements AutoCloseable {
             // disk.
             boolean isLiveness =
                     Set.of("GET", "HEAD").contains(request.getMethod())
-                            && path.equals(Request.getPathInContext(request))
+                            && hasLivenessPath(request)
                             && !request.getHeaders().contains("X-Tocsin-Probe", "started");
             return isLiveness
                     ? super.handle(request, response, callback)
