@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import axe from "axe-core";
 import { alert, PASSWORD, startFixture } from "./fixture.js";
-import { eventually, launchBrowser } from "./harness.js";
+import { eventually, launchBrowser, startMember } from "./harness.js";
+import { startProvider } from "./provider.js";
 
 const DESKTOP = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
@@ -225,6 +226,33 @@ scenario("live updates keep the scroll position and the selection, and report a 
   await page.locator("#offline").waitFor({ state: "hidden" });
   assert.ok(await group("Alert9").isChecked());
   assert.ok(Math.abs((await group("Alert9").boundingBox()).y - before.y) < 2);
+});
+
+scenario("a proxy's redirect or login page shows as an expired login", async () => {
+  for (const reply of [{ status: 302, headers: { Location: "https://login.invalid/" } }, { status: 403, body: "Sign in" }]) {
+    await open("");
+    await page.route("**/*", (route) => (route.request().resourceType() === "fetch" ? route.fulfill(reply) : route.continue()));
+    await page.evaluate("dispatchEvent(new Event('online'))");
+    await see("#expired", "Your login has expired");
+    assert.ok(await page.locator("#offline").isHidden());
+    await page.unroute("**/*");
+  }
+});
+
+scenario("a notification's link survives the provider's password form, also without the prefix's slash", async () => {
+  const secret = "a secret of this test";
+  const oidc = { issuer: await startProvider(), client_id: "tocsin", session_secret: secret, group_roles: { "/sre": "admin" } };
+  const files = { "alertmanager.yml": { route: { receiver: "shop" }, receivers: [{ name: "shop" }] }, "web.yml": { oidc, bearer_tokens: { test: { token: secret } } } };
+  const flags = ["--web.config.file=web.yml", "--cluster.listen-address="];
+  const member = await startMember(files, flags, { prefix: "/am", headers: { Authorization: `Bearer ${secret}` } });
+  page = await login("nobody", { httpCredentials: undefined });
+  await page.goto(`${member.url}#/alerts?receiver=shop`, { waitUntil: "commit" });
+  await press("Sign in");
+  await page.waitForURL(`${member.url}?receiver=shop`);
+  await see(".who", "ann (admin)");
+  await page.goto(member.url.slice(0, -1));
+  assert.equal(page.url(), member.url);
+  await page.close();
 });
 
 scenario("silences take local times, presets and a one-click extension", async () => {

@@ -12,6 +12,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -61,9 +62,10 @@ final class CrossSiteFilter extends Handler.Wrapper {
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         String origin = Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.ORIGIN), "");
         if (isChangeFromOtherSite(request)) {
-            if (!isOpenToOtherSites(request, path(request)) || !others.allow(origin)) {
+            boolean isApiCall = isDashboardCall(request, path(request));
+            if (!isApiCall || !isAllowed(origin, request)) {
                 security.countForbidden();
-                reject(path(request), response, callback);
+                reject(path(request), others.refused(origin, isApiCall), response, callback);
                 return true;
             }
             others.wrote(origin);
@@ -133,14 +135,22 @@ final class CrossSiteFilter extends Handler.Wrapper {
                 && hasType(request, "application/x-www-form-urlencoded");
     }
 
-    /// Compares with the external URL, and with the host that the request was sent to.
+    /// Compares with the external URL, and with the host that the request was sent to. A proxy that
+    /// replaces `Host` may pass it on in `X-Forwarded-Host`, which a page of another site cannot
+    /// set: no preflight allows that header.
     private boolean isOwn(String url, Request request) {
         String origin = origin(url);
-        String host = request.getHttpURI().getAuthority();
-        return !origin.isEmpty()
-                && (origin.equals(origin(security.externalUrl()))
-                        || origin.equals(origin("http://" + host))
-                        || origin.equals(origin("https://" + host)));
+        if (origin.isEmpty()) {
+            return false;
+        }
+        List<String> forwarded = request.getHeaders().getCSV(HttpHeader.X_FORWARDED_HOST, false);
+        return origin.equals(origin(security.externalUrl()))
+                || isOfHost(origin, request.getHttpURI().getAuthority())
+                || (!forwarded.isEmpty() && isOfHost(origin, forwarded.getFirst()));
+    }
+
+    private static boolean isOfHost(String origin, @Nullable String host) {
+        return origin.equals(origin("http://" + host)) || origin.equals(origin("https://" + host));
     }
 
     /// The scheme and authority without a default port; empty unless it is an HTTP URL.
@@ -152,13 +162,20 @@ final class CrossSiteFilter extends Handler.Wrapper {
         return parts.group().replaceFirst(parts.group(1).equals("https") ? ":443$" : ":80$", "");
     }
 
-    /// Dashboards use Alertmanager's API from their own origin. That acts for no user if there is
-    /// no login, and if the request needs a CORS preflight, which allows no credentials.
-    private boolean isOpenToOtherSites(Request request, String path) {
+    /// Dashboards use Alertmanager's API from their own origin. A browser sends these requests only
+    /// after a CORS preflight, which allows no stored credentials.
+    private static boolean isDashboardCall(Request request, String path) {
         return path.startsWith("/api/v2/")
-                && (request.getMethod().equals("DELETE") || hasType(request, "application/json"))
-                && !security.requiresAuthentication()
-                && !hasClientCertificate(request);
+                && (request.getMethod().equals("DELETE") || hasType(request, "application/json"));
+    }
+
+    /// A named site may use credentials, as karma's server does when it relays a browser's request.
+    /// If no site is named, all are allowed as long as the request acts for no user.
+    private boolean isAllowed(String origin, Request request) {
+        if (others.areNamed()) {
+            return others.allow(origin);
+        }
+        return !security.requiresAuthentication() && !hasClientCertificate(request);
     }
 
     /// A sender that sets `Origin` must not lose alerts. A browser cannot send this request with a
@@ -181,8 +198,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
                 && tls.peerCertificates() != null;
     }
 
-    private static void reject(String path, Response response, Callback callback) {
-        String reason = "cross-site requests are not allowed";
+    private static void reject(String path, String reason, Response response, Callback callback) {
         boolean json = path.startsWith("/api/tocsin/");
         response.setStatus(HttpStatus.FORBIDDEN_403);
         response.getHeaders()
@@ -193,9 +209,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
         Content.Sink.write(
                 response,
                 true,
-                json
-                        ? "{\"error\":\"" + reason + "\"}\n"
-                        : reason + ": this one did not come from a page of this server\n",
+                json ? "{\"error\":\"" + reason + "\"}\n" : reason + "\n",
                 callback);
     }
 }

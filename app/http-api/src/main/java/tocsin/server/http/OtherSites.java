@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 
@@ -31,6 +33,7 @@ public final class OtherSites implements Detector {
     private final List<Matcher> allowed;
     private final InstantSource clock;
     private final Map<String, Instant> lastWrites = new ConcurrentSkipListMap<>();
+    private final Set<String> loggedRefusals = ConcurrentHashMap.newKeySet();
 
     /// @param allowed the values of the flag; none if it is not set
     public OtherSites(List<Matcher> allowed, InstantSource clock) {
@@ -59,7 +62,7 @@ public final class OtherSites implements Detector {
 
     /// Reports a write, unless the user has named its site.
     void wrote(String origin) {
-        String site = REPORTABLE.matcher(origin).matches() ? origin : "an unnamed site";
+        String site = name(origin);
         if (!areNamed()
                 && (lastWrites.size() < MAX_REPORTED || lastWrites.containsKey(site))
                 && lastWrites.put(site, clock.instant()) == null) {
@@ -69,6 +72,29 @@ public final class OtherSites implements Detector {
                             "A page of another site has sent a change to alerts or silences. {}",
                             ADVICE);
         }
+    }
+
+    /// Logs the first refused write of a site.
+    ///
+    /// @param isApiCall whether `--web.cors.origin` could allow the request
+    /// @return the text of the refusal, which needs no escaping in JSON
+    String refused(String origin, boolean isApiCall) {
+        String site = name(origin);
+        String advice =
+                "If that is this server's address behind a proxy, set --web.external-url to it, or"
+                        + " make the proxy pass the Host header on."
+                        + (isApiCall ? " If it is a dashboard, add it to --web.cors.origin." : "");
+        if (loggedRefusals.size() < MAX_REPORTED && loggedRefusals.add(site)) {
+            LOG.atWarn()
+                    .addKeyValue("origin", site)
+                    .log("A change was refused because it came from another origin. {}", advice);
+        }
+        return "cross-site requests are not allowed: this one came from %s. %s"
+                .formatted(site, advice);
+    }
+
+    private static String name(String origin) {
+        return REPORTABLE.matcher(origin).matches() ? origin : "an unnamed site";
     }
 
     @Override

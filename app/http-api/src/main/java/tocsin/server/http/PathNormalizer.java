@@ -1,6 +1,7 @@
 package tocsin.server.http;
 
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -9,8 +10,8 @@ import org.eclipse.jetty.util.Callback;
 
 import java.nio.charset.StandardCharsets;
 
-/// Redirects `/` to the route prefix and paths with `//` to their clean form, as Go's servers do.
-/// Paths outside the prefix get 404.
+/// Redirects `/` to the route prefix, the prefix to its form with a final slash, and paths with
+/// `//` to their clean form, as Go's servers do. Paths outside the prefix get 404.
 ///
 /// So do paths with a semicolon: Jersey ignores matrix parameters, and would match a different path
 /// than access control saw.
@@ -35,6 +36,12 @@ final class PathNormalizer extends Handler.Wrapper {
         if (!prefix.isEmpty() && path.equals("/")) {
             return redirect(HttpStatus.FOUND_302, prefix, response, callback);
         }
+        if (!prefix.isEmpty() && path.equals(prefix) && isRead(request)) {
+            // The console's links are relative, and so is this one: a proxy may add to the prefix.
+            String last = prefix.substring(prefix.lastIndexOf('/'));
+            return redirect(
+                    HttpStatus.FOUND_302, "." + last + "/" + query(request), response, callback);
+        }
         if (!hasParameters(request) && super.handle(request, response, callback)) {
             return true;
         }
@@ -42,6 +49,10 @@ final class PathNormalizer extends Handler.Wrapper {
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");
         response.write(true, StandardCharsets.UTF_8.encode("404 page not found\n"), callback);
         return true;
+    }
+
+    private static boolean isRead(Request request) {
+        return HttpMethod.GET.is(request.getMethod()) || HttpMethod.HEAD.is(request.getMethod());
     }
 
     private static boolean hasParameters(Request request) {

@@ -72,7 +72,7 @@ final class OidcClient {
 
     /// A login in progress.
     ///
-    /// @param next the path and query to return to
+    /// @param next the path, query and fragment to return to
     record Attempt(String state, String nonce, String verifier, String next) {
         static Attempt returningTo(String next) {
             return new Attempt(

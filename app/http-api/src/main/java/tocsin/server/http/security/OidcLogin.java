@@ -2,10 +2,12 @@ package tocsin.server.http.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.http.Network;
@@ -32,6 +34,9 @@ public final class OidcLogin {
     /// The routes that are served without authentication if `oidc` is configured.
     public static final Set<String> ROUTES =
             Set.of("GET " + LOGIN, "GET " + CALLBACK, "POST " + LOGOUT);
+
+    /// The parameter that says that `next` includes the link's fragment.
+    private static final String COMPLETE = "complete";
 
     private static final Logger LOG = LoggerFactory.getLogger(OidcLogin.class);
     private static final CookieId SESSION = new CookieId("tocsin_session", "");
@@ -78,8 +83,21 @@ public final class OidcLogin {
 
     /// Goes through the external URL, so that cookies are set for the host that gets the callback.
     Reply redirectToLogin(String next) {
-        return new Reply.Redirect(
-                externalUrl + LOGIN + "?next=" + URLEncoder.encode(returnPath(next), UTF_8));
+        return new Reply.Redirect(loginUrl(next));
+    }
+
+    private String loginUrl(String next) {
+        return externalUrl + LOGIN + "?next=" + URLEncoder.encode(returnPath(next), UTF_8);
+    }
+
+    /// Whether a browser may hold a fragment, such as `#/alerts?receiver=shop`, that `next` lacks.
+    /// The browser keeps it across redirects, but drops it at the provider's password form. Other
+    /// clients cannot run the script that saves it.
+    private static boolean mayHaveFragment(Request request) {
+        String agent = request.getHeaders().get(HttpHeader.USER_AGENT);
+        return agent != null
+                && agent.startsWith("Mozilla/")
+                && parameter(request, COMPLETE).isEmpty();
     }
 
     /// Serves one of [#ROUTES].
@@ -87,6 +105,10 @@ public final class OidcLogin {
         if (path.equals(LOGOUT)) {
             cookies.remove(response, SESSION);
             return page(200, "You are logged out of Tocsin.");
+        }
+        if (path.equals(LOGIN) && mayHaveFragment(request)) {
+            return new Reply.FragmentPage(
+                    loginUrl(parameter(request, "next")) + "&" + COMPLETE + "=1");
         }
         if (!permits.tryAcquire()) {
             metrics.rejected("busy");
@@ -155,14 +177,19 @@ public final class OidcLogin {
                     claims.hasGroupOverage()
                             ? "the provider left the groups of user \"%s\" out, because there are too many"
                                     .formatted(session.user())
-                            : reason);
+                            : reason + ": " + claims.describeGroups());
         }
         cookies.write(response, SESSION, session, config.sessionDuration());
         metrics.login(true);
-        LOG.atInfo()
-                .addKeyValue("user", session.user())
-                .addKeyValue("groups", session.groups())
-                .log("User logged in");
+        LoggingEventBuilder line = LOG.atInfo().addKeyValue("user", session.user());
+        if (session.groups().isEmpty() && !config.roles().groups().isEmpty()) {
+            line.addKeyValue("reason", claims.describeGroups())
+                    .log(
+                            "User logged in with default_role, because group_roles lists none of"
+                                    + " the user's groups");
+        } else {
+            line.addKeyValue("groups", session.groups()).log("User logged in");
+        }
         return new Reply.Redirect(externalUrl + attempt.next());
     }
 

@@ -37,8 +37,13 @@ final class ProxyHeaders {
                                 Stream.of(value.split(Pattern.quote(proxy.groupsSeparator()))))
                         .map(String::strip)
                         .toList();
-        return Optional.of(
-                Access.byGroups(users.getFirst(), groups, proxy.roles(), Caller.Method.PROXY));
+        Access access =
+                Access.byGroups(users.getFirst(), groups, proxy.roles(), Caller.Method.PROXY);
+        if (access instanceof Access.Forbidden(String reason)) {
+            return Optional.of(
+                    new Access.Forbidden(reason + ": the proxy sent the groups " + groups));
+        }
+        return Optional.of(access);
     }
 
     /// Uses the socket's address, which no forwarding header can change.

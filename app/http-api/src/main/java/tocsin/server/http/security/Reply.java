@@ -1,11 +1,17 @@
 package tocsin.server.http.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.StringUtil;
+
+import java.util.Base64;
 
 /// A response that is sent without calling the application.
 sealed interface Reply {
@@ -28,6 +34,43 @@ sealed interface Reply {
         public void send(Response response, Callback callback) {
             response.getHeaders().put(HttpHeader.LOCATION, location);
             write(response, HttpStatus.FOUND_302, "text/plain", "", callback);
+        }
+    }
+
+    /// Continues to a login URL, after adding the browser's fragment to its parameter `next`. If
+    /// the script cannot run, the page continues without the fragment.
+    record FragmentPage(String loginUrl) implements Reply {
+        private static final String SCRIPT =
+                """
+                const url = new URL(document.links[0].href);
+                url.searchParams.set("next", url.searchParams.get("next") + location.hash);
+                location.replace(url);
+                """;
+        private static final String POLICY =
+                "default-src 'none'; script-src 'sha256-%s'"
+                        .formatted(
+                                Base64.getEncoder()
+                                        .encodeToString(
+                                                Hashing.sha256()
+                                                        .hashString(SCRIPT, UTF_8)
+                                                        .asBytes()));
+
+        @Override
+        public void send(Response response, Callback callback) {
+            response.getHeaders().put("Content-Security-Policy", POLICY);
+            String html =
+                    """
+                    <!DOCTYPE html>
+                    <html lang="en">
+                    <title>Tocsin</title>
+                    <meta name="color-scheme" content="light dark">
+                    <meta http-equiv="refresh" content="2; url=%1$s">
+                    <p><a href="%1$s">Log in</a></p>
+                    <script>%2$s</script>
+                    </html>
+                    """
+                            .formatted(StringUtil.sanitizeXmlString(loginUrl), SCRIPT);
+            write(response, HttpStatus.OK_200, "text/html", html, callback);
         }
     }
 

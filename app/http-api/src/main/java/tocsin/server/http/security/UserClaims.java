@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /// Finds the user's name and groups among the claims of an OpenID Connect provider.
 record UserClaims(Map<String, Object> claims, Oidc config) {
+    private static final int MAX_LISTED = 20;
+
     /// Whether the UserInfo endpoint has nothing to add.
     boolean isComplete() {
         return find(claims, config.usernameClaims().getFirst()) != null && hasGroups();
@@ -60,9 +62,26 @@ record UserClaims(Map<String, Object> claims, Oidc config) {
 
     /// Only the groups that have a role, because a user can have more than fit into a cookie.
     List<String> mappedGroups() {
+        return groups().stream().filter(config.roles().groups()::containsKey).toList();
+    }
+
+    /// Says which groups the provider sent, or that it sent no such claim.
+    String describeGroups() {
+        if (find(claims, config.groupsClaim()) == null) {
+            return "the provider sent no claim \"%s\" in the ID token or UserInfo; add it at the provider, or set groups_claim"
+                    .formatted(config.groupsClaim());
+        }
+        List<String> groups = groups();
+        int listed = Math.min(MAX_LISTED, groups.size());
+        return "the provider sent the groups "
+                + groups.subList(0, listed)
+                + (listed < groups.size() ? " and " + (groups.size() - listed) + " more" : "");
+    }
+
+    private List<String> groups() {
         Object value = find(claims, config.groupsClaim());
         Stream<?> groups = value instanceof List<?> list ? list.stream() : Stream.ofNullable(value);
-        return groups.map(Objects::toString).filter(config.roles().groups()::containsKey).toList();
+        return groups.map(Objects::toString).toList();
     }
 
     /// Tries the literal name first, and then a dotted path such as `realm_access.roles`.

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.labels.Matcher;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -101,6 +103,50 @@ final class CrossSiteFilterTest {
         assertThat(open.send("POST", "/api/v2/silences", "Origin", OTHER).statusCode())
                 .isEqualTo(403);
         assertThat(open.send("POST", "/api/tocsin/v1/acks", "Origin", OTHER).body())
-                .isEqualTo("{\"error\":\"cross-site requests are not allowed\"}\n");
+                .startsWith("{\"error\":\"cross-site requests are not allowed: ");
+    }
+
+    /// Over plain HTTP a browser sends no `Sec-Fetch-Site`, and nginx replaces `Host`.
+    @Test
+    void behindAProxyTheRefusalNamesTheOriginAndTheSetting() throws Exception {
+        String proxy = "http://alerts.example:8080";
+        assertThat(open.send("POST", "/whoami", "Origin", proxy).body())
+                .contains(proxy, "--web.external-url")
+                .doesNotContain("--web.cors.origin");
+        assertThat(open.send("POST", "/whoami", "Origin", "http://\"<b>").body())
+                .contains("an unnamed site");
+
+        String[] forwarded = {
+            "X-Forwarded-Host", "alerts.example:8080, inner.example", "Origin", proxy
+        };
+        assertThat(open.send("POST", "/whoami", forwarded).statusCode()).isEqualTo(200);
+        forwarded[3] = OTHER;
+        assertThat(open.send("POST", "/whoami", forwarded).statusCode()).isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://karma.example, /api/v2/silences, application/json, 404",
+        "https://karma.example, /api/v2/silences, text/plain, 403",
+        "https://karma.example, /-/reload, application/json, 403",
+        "https://other.example, /api/v2/silences, application/json, 403"
+    })
+    void aNamedDashboardMayRelayJsonWithItsPassword(
+            String origin, String path, String type, int status) throws Exception {
+        var karma = Matcher.equal("origin", "https://karma.example");
+        try (var server =
+                new SecuredServer(folder.resolve("secured.yml"), InstantSource.system(), karma)) {
+            var response =
+                    server.send(
+                            "POST",
+                            path,
+                            "Authorization",
+                            "Basic YTph",
+                            "Origin",
+                            origin,
+                            "Content-Type",
+                            type);
+            assertThat(response.statusCode()).isEqualTo(status);
+        }
     }
 }

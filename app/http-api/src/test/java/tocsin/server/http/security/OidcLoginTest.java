@@ -346,4 +346,37 @@ class OidcLoginTest {
         now = now.plus(Duration.ofHours(1));
         assertThat(server.whoAmI(session)).isEqualTo("Unauthorized");
     }
+
+    /// Keycloak's group mapper sends full paths, and is missing from a new client.
+    @Test
+    void aUserWithoutARoleLearnsWhichGroupsTheProviderSent() throws Exception {
+        assertThat(logIn(claims -> claims.claim("groups", List.of("/sre"))).body())
+                .contains("group_roles", "the provider sent the groups [/sre]");
+        assertThat(logIn(claims -> claims.claim("groups", null)).body())
+                .contains("the provider sent no claim &quot;groups&quot;");
+
+        configure("group_roles: {sre: admin}, default_role: viewer");
+        String[] session = cookie(logIn(claims -> claims.claim("groups", List.of("/sre"))));
+        assertThat(server.send("POST", "/whoami", session).body()).contains("see group_roles");
+    }
+
+    @Test
+    void aBrowserIsAskedForTheFragmentOfItsLinkOnce() throws Exception {
+        String[] browser = {"User-Agent", "Mozilla/5.0"};
+        assertThat(server.send("GET", "/-/login?next=/%22", browser).body())
+                .contains(
+                        "location.hash",
+                        "href=\"" + EXTERNAL_URL + "/-/login?next=%2F%22&amp;complete=1\"");
+
+        String complete = "/-/login?next=%2F%23%2Falerts%3Freceiver%3Dshop&complete=1";
+        assertThat(location(server.send("GET", complete, browser))).startsWith(issuer);
+        assertThat(location(logIn(complete, claims -> claims)))
+                .isEqualTo(EXTERNAL_URL + "/#/alerts?receiver=shop");
+    }
+
+    @Test
+    void thePrefixLeadsToTheConsoleWithAFinalSlash() throws Exception {
+        String[] session = cookie(logIn(claims -> claims));
+        assertThat(location(server.send("GET", "?a=b", session))).isEqualTo("./alerts/?a=b");
+    }
 }

@@ -10,11 +10,13 @@ import jakarta.ws.rs.POST;
 import tocsin.config.web.Role;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
+import tocsin.labels.Matcher;
 import tocsin.server.http.Caller;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.OlderMembers;
+import tocsin.server.http.OtherSites;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
@@ -70,7 +72,7 @@ public final class SecuredServer implements AutoCloseable {
         }
     }
 
-    SecuredServer(Path file, InstantSource clock) throws Exception {
+    SecuredServer(Path file, InstantSource clock, Matcher... otherSites) throws Exception {
         network = new Network(rules(clock));
         var metrics = new PrometheusRegistry();
         var environment =
@@ -78,10 +80,11 @@ public final class SecuredServer implements AutoCloseable {
         server =
                 HttpServer.start(
                         new HttpSettings(
-                                List.of(new InetSocketAddress("127.0.0.1", 0)),
-                                "/alerts",
-                                8,
-                                Duration.ZERO),
+                                        List.of(new InetSocketAddress("127.0.0.1", 0)),
+                                        "/alerts",
+                                        8,
+                                        Duration.ZERO)
+                                .allowing(new OtherSites(List.of(otherSites), clock)),
                         LiveWebConfig.open(file, environment, metrics),
                         List.of(
                                 new Errors(List.of()),

@@ -7,8 +7,11 @@ const TIMEOUT_MILLIS = 15_000;
 const failing = new Set();
 
 export function request(url, options = {}) {
-  return fetch(url, { ...options, redirect: "error", headers: { "X-Tocsin-Live": "1", ...options.headers } });
+  return fetch(url, { ...options, redirect: "manual", headers: { "X-Tocsin-Live": "1", ...options.headers } });
 }
+
+/** Tocsin answers an expired login with 401. A proxy that logs users in may redirect, or answer with 403. */
+export const needsLogin = (response) => response.type === "opaqueredirect" || [401, 403].includes(response.status);
 
 /** Parses a response. Its relative links are resolved, because it may be shown on a page with another path. */
 export async function parse(response) {
@@ -51,7 +54,7 @@ export class Region {
   }
 
   async #show(response) {
-    one("#expired").hidden = response.status !== 401;
+    one("#expired").hidden = !needsLogin(response);
     if (response.status === 304) return;
     if (!response.ok && response.status !== 404) throw new Error(`status ${response.status}`);
     const content = await parse(response);

@@ -1,6 +1,6 @@
 // What the query page, notebooks and the alert page share: results, the expression field and the time range.
 import { element, on, one, root } from "./dom.js";
-import { parse, request } from "./live.js";
+import { needsLogin, parse, request } from "./live.js";
 import { Plot } from "./plot.js";
 import { formatDuration, onZoneChange, parseDuration, timePicker } from "./time.js";
 
@@ -24,6 +24,7 @@ export class Output {
     let content;
     try {
       const response = await request(new URL(path, root), { method: "POST", body: new URLSearchParams(fields), signal });
+      if (needsLogin(response)) throw new Error("your login has expired; reload the page to log in");
       if (!response.ok) throw new Error(`status ${response.status}`);
       content = await parse(response);
     } catch (error) {
