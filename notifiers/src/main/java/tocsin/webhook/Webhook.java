@@ -12,10 +12,11 @@ import tocsin.integration.WebhookBody;
 import tocsin.integration.WordingException;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
+import java.util.HashMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,18 +48,13 @@ record Webhook(
             throw new UnsendableException("webhook URL is empty after templating");
         }
         var body = new WebhookBody(notification, maxAlerts, externalUrl);
+        var headers = new HashMap<>(SendDetails.current().traceHeaders());
+        headers.put("Content-Type", "application/json");
+        headers.put("Idempotency-Key", notification.idempotencyKey());
         return body.noted(
                 sender.deliver(
                         new HttpSender.Request(
-                                "POST",
-                                Urls.of(target),
-                                bytes(body, render),
-                                Map.of(
-                                        "Content-Type",
-                                        "application/json",
-                                        "Idempotency-Key",
-                                        notification.idempotencyKey()),
-                                timeout)));
+                                "POST", Urls.of(target), bytes(body, render), headers, timeout)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The fields of one request and its result for which `Notification` and `Delivery` have no room.
@@ -21,6 +22,7 @@ public final class SendDetails {
     private Optional<KeptAlerts> kept = Optional.empty();
     private List<String> deferred = List.of();
     private String templateError = "";
+    private Map<String, String> traceHeaders = Map.of();
 
     /// A request to all recipients, for whom every alert is new.
     public SendDetails() {
@@ -58,6 +60,15 @@ public final class SendDetails {
     /// Whether the request is meant for one of the integration's recipients.
     public boolean isFor(String recipient) {
         return recipients.isEmpty() || recipients.contains(recipient);
+    }
+
+    /// The W3C trace context of the attempt, as HTTP headers; empty without tracing.
+    public Map<String, String> traceHeaders() {
+        return traceHeaders;
+    }
+
+    public void setTraceHeaders(Map<String, String> headers) {
+        traceHeaders = Map.copyOf(headers);
     }
 
     /// Identifies an accepted request whose outcome will be known later.

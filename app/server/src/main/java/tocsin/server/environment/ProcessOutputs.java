@@ -17,6 +17,7 @@ import tocsin.server.shadow.AlertmanagerClient;
 import tocsin.server.trends.TrendSearches;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -55,6 +56,16 @@ public record ProcessOutputs(
     @Override
     public void attach(EventLoop loop, AlertPipeline pipeline) {
         telemetry.attach(loop, pipeline);
+    }
+
+    @Override
+    public void traceAs(String member, Optional<PeerChannel> peers) {
+        telemetry.traceAs(member, peers);
+    }
+
+    @Override
+    public void evaluated(List<Alert> alerts) {
+        telemetry.evaluated(alerts);
     }
 
     @Override

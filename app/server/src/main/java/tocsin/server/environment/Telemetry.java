@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.PeerChannel;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.TracingSettings;
 import tocsin.history.Event;
@@ -33,6 +34,7 @@ import tocsin.server.events.EventRecorder;
 import tocsin.server.events.SilenceChange;
 import tocsin.server.flags.Options;
 import tocsin.server.metrics.GaugeReading;
+import tocsin.server.tracing.Origins;
 import tocsin.server.tracing.Tracing;
 import tocsin.silence.Silence;
 
@@ -55,6 +57,8 @@ public final class Telemetry implements AutoCloseable {
     private final Network network;
     private final boolean logsSilences;
     private final Optional<EventRecorder> recorder;
+    private final Origins origins = new Origins();
+    private String member = "";
     private Optional<TracingSettings> tracingSettings = Optional.empty();
     private volatile @Nullable Tracing tracing;
     private volatile Consumer<Event> recordLater = _ -> {};
@@ -85,6 +89,24 @@ public final class Telemetry implements AutoCloseable {
                 Duration.ofSeconds(1));
     }
 
+    /// Sets the name in this member's spans, and exchanges trace context with its peers while
+    /// tracing is on.
+    void traceAs(String name, Optional<PeerChannel> peers) {
+        member = name;
+        peers.ifPresent(channel -> {
+            origins.shareWith(channel);
+            channel.serve(message ->
+                    CompletableFuture.completedFuture(message).thenApply(this::receiveOrigins));
+        });
+    }
+
+    private byte[] receiveOrigins(byte[] message) {
+        if (tracing != null) {
+            origins.receive(message);
+        }
+        return new byte[0];
+    }
+
     /// Applies a configuration, and returns its pipeline with the notifiers observed.
     PipelineConfig use(AlertmanagerFile.Read read) {
         useTracing(read.tracing());
@@ -111,7 +133,10 @@ public final class Telemetry implements AutoCloseable {
         }
         Tracing old = tracing;
         try {
-            tracing = settings.isPresent() ? new Tracing(settings.get(), network) : null;
+            tracing =
+                    settings.isPresent()
+                            ? new Tracing(settings.get(), network, member, origins)
+                            : null;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             LOG.atError()
                     .addKeyValue("err", e.getMessage())
@@ -119,6 +144,9 @@ public final class Telemetry implements AutoCloseable {
             return;
         }
         tracingSettings = settings;
+        if (settings.isEmpty()) {
+            origins.clear();
+        }
         LOG.info(settings.isPresent() ? "Tracing started" : "Tracing stopped");
         if (old != null) {
             old.close();
@@ -256,6 +284,13 @@ public final class Telemetry implements AutoCloseable {
                         loop.surely(recordPending);
                     }
                 };
+    }
+
+    void evaluated(List<Alert> alerts) {
+        Tracing current = tracing;
+        if (current != null && !alerts.isEmpty()) {
+            current.evaluated(alerts);
+        }
     }
 
     public <T> CompletableFuture<T> ingest(

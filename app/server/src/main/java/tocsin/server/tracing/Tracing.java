@@ -3,6 +3,7 @@ package tocsin.server.tracing;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -30,46 +31,59 @@ import tocsin.labels.Fingerprint;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
+import tocsin.server.tracing.Origins.Origin;
 import tocsin.version.Version;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Creates the spans of one `tracing` configuration. An alert's later spans continue the trace of
-/// the request that made it fire or resolve. Thread-safe.
+/// Creates the spans of one `tracing` configuration. An alert's later spans, on any member,
+/// continue the trace of the request or the evaluation that made it fire or resolve. Thread-safe.
 public final class Tracing implements AutoCloseable {
-    private static final int MAX_ORIGINS = 100_000;
+    private static final int MAX_EVALUATED = 100_000;
     private static final int MAX_LINKS = 128;
+    private static final int MAX_NAMED = 32;
 
-    /// After this time, an alert's next refresh becomes its origin.
-    private static final Duration ORIGIN_LIFETIME = Duration.ofHours(1);
+    /// An evaluation that began earlier than this is being repeated over a backlog.
+    private static final Duration LONGEST_EVALUATION = Duration.ofMinutes(5);
 
     private final SdkTracerProvider provider;
     private final Tracer tracer;
-    private final Cache<Fingerprint, Origin> origins =
-            CacheBuilder.newBuilder()
-                    .maximumSize(MAX_ORIGINS)
-                    .expireAfterWrite(ORIGIN_LIFETIME)
-                    .build();
+    private final Origins origins;
 
-    private record Origin(SpanContext span, boolean resolved) {}
+    /// The evaluation that produced each alert, until the alert is stored.
+    private final Cache<Fingerprint, SpanContext> evaluations =
+            CacheBuilder.newBuilder().maximumSize(MAX_EVALUATED).build();
 
     /// Starts an exporter.
-    public Tracing(TracingSettings settings, Network network)
+    ///
+    /// @param member the name that its spans carry
+    public Tracing(TracingSettings settings, Network network, String member, Origins origins)
             throws IOException, GeneralSecurityException {
+        this.origins = origins;
         provider =
                 SdkTracerProvider.builder()
                         .addResource(
                                 Resource.builder()
                                         .put("service.name", "alertmanager")
                                         .put("service.version", Version.ALERTMANAGER)
+                                        .put("service.instance.id", member)
                                         .put("tocsin.version", Version.TOCSIN)
                                         .build())
                         .setSampler(
@@ -110,20 +124,31 @@ public final class Tracing implements AutoCloseable {
         return Context.root().with(span).wrap(handler).call();
     }
 
+    /// Adds a span for the evaluation of rules that has just produced these alerts.
+    public void evaluated(List<Alert> alerts) {
+        Instant now = Instant.now();
+        Instant began = Collections.max(alerts, Comparator.comparing(Alert::updatedAt)).updatedAt();
+        boolean isCurrent = began.isBefore(now) && began.plus(LONGEST_EVALUATION).isAfter(now);
+        Span span =
+                named(tracer.spanBuilder("rules.Eval"), alerts)
+                        .setNoParent()
+                        .setStartTimestamp(isCurrent ? began : now)
+                        .startSpan();
+        alerts.forEach(alert -> evaluations.put(alert.fingerprint(), span.getSpanContext()));
+        span.end();
+    }
+
     /// Stores alerts in a span that ends when they are durable.
     public <T> CompletableFuture<T> ingest(
             List<Alert> alerts, Supplier<CompletableFuture<T>> store) {
-        Span span =
-                tracer.spanBuilder("provider.mem.Put")
-                        .setAttribute("alerting.alerts.count", alerts.size())
-                        .startSpan();
-        for (Alert alert : alerts) {
-            Origin known = origins.getIfPresent(alert.fingerprint());
-            boolean resolved = alert.isResolved(alert.updatedAt());
-            if (known == null || known.resolved() != resolved) {
-                origins.put(alert.fingerprint(), new Origin(span.getSpanContext(), resolved));
-            }
+        SpanBuilder builder = named(tracer.spanBuilder("provider.mem.Put"), alerts);
+        if (!Span.current().getSpanContext().isValid()) {
+            List<Fingerprint> ids = fingerprints(alerts);
+            follow(builder, evaluations.getAllPresent(ids).values());
+            evaluations.invalidateAll(ids);
         }
+        Span span = builder.startSpan();
+        origins.stored(alerts, span.getSpanContext());
         return store.get()
                 .whenComplete((_, failure) ->
                         span.setStatus(failure == null ? StatusCode.UNSET : StatusCode.ERROR)
@@ -143,7 +168,10 @@ public final class Tracing implements AutoCloseable {
                     case HELD -> "notify.DedupStage.Exec";
                     default -> "tocsin." + event.kind().word();
                 };
-        groupSpan(name, event.alerts(), event.group(), event.receiver())
+        Collection<Origin> known = origins.of(event.alerts());
+        SpanBuilder span = groupSpan(name, event.group(), event.receiver());
+        follow(span, spans(known));
+        named(span, event.alerts(), known.stream().map(Origin::name))
                 .setAttribute("alerting.detail", event.detail())
                 .startSpan()
                 .end();
@@ -152,51 +180,96 @@ public final class Tracing implements AutoCloseable {
     /// Makes one delivery attempt in a client span.
     public Delivery send(Integration integration, Notification notification)
             throws InterruptedException {
-        Span span =
+        List<Fingerprint> alerts = fingerprints(notification.alerts());
+        SpanBuilder builder =
                 groupSpan(
                                 "notify.Integration.Notify",
-                                notification.alerts().stream().map(Alert::fingerprint).toList(),
                                 notification.groupKey(),
                                 notification.receiver())
                         .setSpanKind(SpanKind.CLIENT)
                         .setAttribute("alerting.notify.integration.name", integration.name())
-                        .setAttribute("alerting.notify.reason", notification.reason())
-                        .startSpan();
+                        .setAttribute("alerting.notify.reason", notification.reason());
+        Set<SpanContext> followed = spans(origins.of(alerts));
+        follow(builder, followed);
+        Span span = named(builder, notification.alerts()).startSpan();
+        var headers = new HashMap<String, String>();
+        W3CTraceContextPropagator.getInstance()
+                .inject(
+                        Context.root().with(span),
+                        headers,
+                        (_, name, value) -> headers.put(name, value));
+        SendDetails.current().setTraceHeaders(headers);
         span.setStatus(StatusCode.ERROR, "aborted");
         try {
             Delivery result = integration.notifier().send(notification);
             switch (result) {
-                case Delivery.Delivered _ -> span.setStatus(StatusCode.OK);
+                case Delivery.Delivered(_, String reply) ->
+                        span.setStatus(StatusCode.OK).setAttribute("alerting.notify.reply", reply);
                 case Delivery.TryLater failure -> span.setStatus(StatusCode.ERROR, failure.cause());
                 case Delivery.Refused failure -> span.setStatus(StatusCode.ERROR, failure.cause());
             }
             return result;
         } finally {
+            // With a short group_wait, a peer's trace context can arrive after the attempt began.
+            spans(origins.of(alerts)).stream()
+                    .filter(origin -> origin.isSampled() && !followed.contains(origin))
+                    .forEach(span::addLink);
             span.end();
         }
     }
 
-    /// A span whose parent is the first sampled origin of the alerts. The other origins become
-    /// links.
-    private SpanBuilder groupSpan(
-            String name, List<Fingerprint> alerts, String group, String receiver) {
+    private SpanBuilder groupSpan(String name, String group, String receiver) {
+        return tracer.spanBuilder(name)
+                .setAttribute("alerting.aggregation_group.key", group)
+                .setAttribute("alerting.notify.receiver.name", receiver);
+    }
+
+    /// Makes the first sampled cause the parent of a span. The other causes become links.
+    private static void follow(SpanBuilder span, Collection<SpanContext> causes) {
         List<SpanContext> known =
-                origins.getAllPresent(alerts).values().stream()
-                        .map(Origin::span)
+                causes.stream()
                         .distinct()
                         .sorted(Comparator.comparing(SpanContext::isSampled).reversed())
                         .limit(MAX_LINKS)
                         .toList();
-        SpanBuilder span =
-                tracer.spanBuilder(name)
-                        .setParent(
-                                known.isEmpty()
-                                        ? Context.root()
-                                        : Context.root().with(Span.wrap(known.getFirst())));
+        span.setParent(
+                known.isEmpty()
+                        ? Context.root()
+                        : Context.root().with(Span.wrap(known.getFirst())));
         known.stream().skip(1).filter(SpanContext::isSampled).forEach(span::addLink);
-        return span.setAttribute("alerting.aggregation_group.key", group)
-                .setAttribute("alerting.notify.receiver.name", receiver)
-                .setAttribute("alerting.alerts.count", alerts.size());
+    }
+
+    private static SpanBuilder named(SpanBuilder span, List<Alert> alerts) {
+        return named(span, fingerprints(alerts), alerts.stream().map(Alert::name));
+    }
+
+    /// Adds the names and fingerprints of a span's alerts.
+    private static SpanBuilder named(
+            SpanBuilder span, List<Fingerprint> alerts, Stream<String> names) {
+        setOneOrMany(span, "name", names);
+        setOneOrMany(span, "fingerprint", alerts.stream().map(Fingerprint::toString));
+        return span.setAttribute("alerting.alerts.count", alerts.size());
+    }
+
+    /// A single value has Alertmanager's attribute, and several have a list.
+    private static void setOneOrMany(SpanBuilder span, String field, Stream<String> values) {
+        List<String> listed = values.distinct().limit(MAX_NAMED).toList();
+        if (listed.size() == 1) {
+            span.setAttribute("alerting.alert." + field, listed.getFirst());
+        } else if (!listed.isEmpty()) {
+            span.setAttribute(
+                    AttributeKey.stringArrayKey("alerting.alerts." + field + "s"), listed);
+        }
+    }
+
+    private static List<Fingerprint> fingerprints(List<Alert> alerts) {
+        return alerts.stream().map(Alert::fingerprint).toList();
+    }
+
+    private static Set<SpanContext> spans(Collection<Origin> origins) {
+        return origins.stream()
+                .map(Origin::span)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /// Exports the remaining spans, waiting for up to five seconds.

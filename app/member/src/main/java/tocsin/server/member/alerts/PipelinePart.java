@@ -9,6 +9,7 @@ import tocsin.history.History;
 import tocsin.history.internal.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.mesh.wire.Lane;
 import tocsin.nflog.LogSchema;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
@@ -74,6 +75,7 @@ public final class PipelinePart {
                         history::add, environment.clock()::instant, Labels.ALERT_NAME);
         Executor senders = environment.executor("send", Work.NOTIFICATIONS);
         loop = environment.loop("pipeline", LOOP_LIMIT);
+        outputs.traceAs(mesh.self(), mesh.channel(MeshPart.TRACE_CONTEXT, Lane.HISTORY));
         PipelineConfig first = outputs.notifiers(config);
         MemberModes modes = mesh.modes(loop);
         var parts =

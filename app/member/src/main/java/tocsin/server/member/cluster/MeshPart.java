@@ -53,6 +53,9 @@ public final class MeshPart {
     /// The capability of members that compare their faults with a peer's.
     public static final String FAULT_REPORTS = "fault-reports";
 
+    /// The capability of members that take the trace context of alerts while their tracing is on.
+    public static final String TRACE_CONTEXT = "trace-context";
+
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
@@ -122,6 +125,7 @@ public final class MeshPart {
                                 HistoryReplication.CAPABILITY,
                                 FILE_DIFFERENCES,
                                 FAULT_REPORTS,
+                                TRACE_CONTEXT,
                                 SCOPES,
                                 GROUP_KEYS,
                                 LABEL_VARIABLES));

@@ -12,6 +12,7 @@ import tocsin.rules.AlertSink;
 import tocsin.server.shadow.AlertmanagerClient;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -38,6 +39,13 @@ public interface Outputs {
 
     /// Lets the event recorder see a new pipeline.
     void attach(EventLoop loop, AlertPipeline pipeline);
+
+    /// Gives tracing the member's name, and a channel for trace context. Called before
+    /// [#notifiers].
+    default void traceAs(String member, Optional<PeerChannel> peers) {}
+
+    /// Shows tracing the alerts that an evaluation of rules has just produced.
+    default void evaluated(List<Alert> alerts) {}
 
     /// Runs a write of alerts to the pipeline, which tracing may record.
     <T> CompletableFuture<T> ingest(List<Alert> alerts, Supplier<CompletableFuture<T>> store);

@@ -54,7 +54,9 @@ public final class RuleAlertSink implements AlertSink {
     public void accept(List<Alert> alerts) {
         outputs.alertmanagers().accept(alerts);
         if (own.get().outgoing().alerting().ownPipeline()) {
-            hand(labelled(own.get(), alerts));
+            List<Alert> labelled = labelled(own.get(), alerts);
+            outputs.evaluated(labelled);
+            hand(labelled);
         }
     }
 
