@@ -21,7 +21,7 @@ paths:
   /-/login:
     get:
       summary: Start an OpenID Connect login
-      description: Requires oidc in the web configuration.
+      description: Requires oidc in the web configuration. A browser first gets a page that adds the fragment of its link to next.
       x-role: none
       x-example-status: 502
       parameters: [{name: next, in: query, description: The path to return to, schema: {type: string}}]
