@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static tocsin.testkit.Await.eventually;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import tocsin.ports.FreePort;
+import tocsin.server.fixture.TestMember;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.lifecycle.Lifecycle;
@@ -28,9 +35,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -110,42 +120,53 @@ class SlowStartTest {
     }
 
     @Test
-    void aReloadSucceedsAsSoonAsThePortIsOpen() throws Exception {
+    void aReloadBeforeTheLastStepsOfTheStartWaitsForThem() throws Exception {
         Path config =
                 Files.writeString(
                         root.resolve("alertmanager.yml"),
                         "{route: {receiver: a}, receivers: [{name: a}]}");
         String web = "localhost:" + FreePort.find();
         var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(
-                                "--config.file=" + config,
-                                "--storage.path=" + root.resolve("data"),
-                                "--cluster.listen-address=",
-                                "--web.listen-address=" + web);
-        var reload =
                 HttpRequest.newBuilder(URI.create("http://" + web + "/-/reload"))
                         .POST(HttpRequest.BodyPublishers.noBody())
                         .build();
-        try (var lifecycle = new Lifecycle();
-                var client = HttpClient.newHttpClient()) {
-            var start =
-                    new FutureTask<>(() ->
-                            Assembly.open(
-                                    request.options(), lifecycle, Instant.now().plusSeconds(3600)));
-            Thread.ofPlatform().daemon().start(start);
-            while (true) {
-                boolean hadEnded = start.isDone();
-                try {
-                    var response = client.send(reload, HttpResponse.BodyHandlers.ofString());
-                    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-                    break;
-                } catch (ConnectException e) {
-                    assertThat(hadEnded).as("the start ended without an open port").isFalse();
-                    Thread.sleep(1);
-                }
+        var log = (Logger) LoggerFactory.getLogger(WebSetup.class);
+        var reloads = new ArrayList<CompletableFuture<HttpResponse<String>>>();
+        try (var client = HttpClient.newHttpClient()) {
+            // The probe port opens after the web port. Its log line holds the start up for a
+            // reload.
+            var pause =
+                    new AppenderBase<ILoggingEvent>() {
+                        @Override
+                        protected void append(ILoggingEvent event) {
+                            if (event.getMessage().equals("Serving health probes")) {
+                                reloads.add(
+                                        client.sendAsync(
+                                                request, HttpResponse.BodyHandlers.ofString()));
+                                var _ =
+                                        reloads.getFirst()
+                                                .copy()
+                                                .completeOnTimeout(null, 3, TimeUnit.SECONDS)
+                                                .join();
+                            }
+                        }
+                    };
+            pause.start();
+            log.addAppender(pause);
+            log.setLevel(Level.INFO);
+            try (var _ =
+                    TestMember.start(
+                            "--config.file=" + config,
+                            "--storage.path=" + root.resolve("data"),
+                            "--cluster.listen-address=",
+                            "--web.probe-listen-address=localhost:" + FreePort.find(),
+                            "--web.listen-address=" + web)) {
+                HttpResponse<String> response = reloads.getFirst().get();
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+            } finally {
+                log.setLevel(null);
+                log.detachAppender(pause);
             }
-            start.get();
         }
     }
 
