@@ -37,7 +37,8 @@ public final class Origins {
     private static final int MAX_PER_MESSAGE = 1_000;
     private static final int SMALLEST_ENTRY = 12;
 
-    /// After this time, an alert's next refresh becomes its origin.
+    /// After this time, an alert's next refresh becomes its origin. Without refreshes, the origin
+    /// is forgotten.
     private static final Duration LIFETIME = Duration.ofHours(1);
 
     /// A timeout renews the connection, which the history shares, so only a stuck peer may cause
@@ -45,7 +46,7 @@ public final class Origins {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Cache<Fingerprint, Origin> origins =
-            CacheBuilder.newBuilder().maximumSize(MAX_ORIGINS).build();
+            CacheBuilder.newBuilder().maximumSize(MAX_ORIGINS).expireAfterWrite(LIFETIME).build();
 
     /// Limits the origins that are on their way to peers.
     private final Semaphore inFlight = new Semaphore(MAX_ORIGINS);
