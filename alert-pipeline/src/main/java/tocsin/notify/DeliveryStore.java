@@ -110,8 +110,8 @@ record DeliveryStore(
         }
     }
 
-    /// Has alerts sent again that began anew since their notification, if a member died during an
-    /// attempt in between. That attempt may have delivered their resolution.
+    /// Marks notified alerts as unsent if they have started firing again, and a member died during
+    /// an attempt since their notification. That attempt may have delivered their resolution.
     ///
     /// @return whether there were any
     boolean recordReturned(LogKey key, Duration repeatInterval) {

@@ -165,6 +165,18 @@ final class BacklogTest {
         assertThat(world.delivered()).containsExactly(FIRING, FIRING);
     }
 
+    private World.Member fireAgainAfterFailedResolution(Delivery failure) {
+        var a = world.start("a");
+        a.post(world.firing("Down", "1"));
+        world.advance(15);
+        world.answer = request -> request.isFiring() ? OK : failure;
+        a.post(world.resolved("Down", "1"));
+        world.advance(30);
+        a.post(world.firing("Down", "1"));
+        world.advance(45);
+        return a;
+    }
+
     static Stream<Delivery> failures() {
         return Stream.of(DOWN, new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "no transition"));
     }
@@ -174,14 +186,7 @@ final class BacklogTest {
     @MethodSource("failures")
     void anIncidentIsOpenedAgainAfterAnyAttemptToCloseIt(Delivery failure) {
         world.closesIncidents = true;
-        var a = world.start("a");
-        a.post(world.firing("Down", "1"));
-        world.advance(15);
-        world.answer = request -> request.isFiring() ? OK : failure;
-        a.post(world.resolved("Down", "1"));
-        world.advance(30);
-        a.post(world.firing("Down", "1"));
-        world.advance(45);
+        var a = fireAgainAfterFailedResolution(failure);
         assertThat(world.delivered()).containsExactly(FIRING, FIRING);
 
         world.answer = _ -> OK;
@@ -192,14 +197,7 @@ final class BacklogTest {
 
     @Test
     void aChatThatGotNoResolutionGetsNoSecondMessage() {
-        var a = world.start("a");
-        a.post(world.firing("Down", "1"));
-        world.advance(15);
-        world.answer = request -> request.isFiring() ? OK : DOWN;
-        a.post(world.resolved("Down", "1"));
-        world.advance(30);
-        a.post(world.firing("Down", "1"));
-        world.advance(45);
+        fireAgainAfterFailedResolution(DOWN);
         assertThat(world.delivered()).containsExactly(FIRING);
     }
 
