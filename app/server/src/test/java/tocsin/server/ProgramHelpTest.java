@@ -8,6 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.server.flags.CommandLineReader;
 
+import java.util.stream.Collectors;
+
 class ProgramHelpTest {
     private static String output(String line) {
         return ProgramHelp.output(line.split(" ", -1)).orElseThrow();
@@ -31,13 +33,20 @@ class ProgramHelpTest {
     }
 
     @Test
-    void helpListsTheCommandsFirstAndThenEveryFlagWithItsDefault() {
+    void helpOpensWithFirstStepsAndThenListsEverythingByTopic() {
         assertThat(CommandLineReader.read("--help"))
                 .isInstanceOf(CommandLineReader.Request.Help.class);
         String help = ProgramHelp.usage();
-        assertThat(help.lines().limit(10)).anyMatch(line -> line.startsWith("  ack add "));
+        assertThat(help.lines().limit(32).collect(Collectors.joining("\n")))
+                .contains("tocsin demo", "--storage.path=", "--cluster.peer=", "/manual/");
+        assertThat(CommandLineReader.definition().getCommandSpec().options())
+                .allSatisfy(flag -> assertThat(help).contains(flag.longestName().substring(2)));
         assertThat(help)
-                .containsSubsequence("  demo ", "  explain ", "--config.file=")
+                .doesNotContain("Other commands")
+                .containsSubsequence(
+                        "\nSilences\n", "  silence add ", "\nRunning a cluster\n", "  demo ")
+                .containsSubsequence(
+                        "\nQueries\n", "--query.timeout", "\nAccepted for", "--web.ui-path")
                 .contains(
                         "--cluster.peer=ADDRESS",
                         "--web.route-prefix=PATH",

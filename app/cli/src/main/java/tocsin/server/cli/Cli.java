@@ -204,7 +204,11 @@ public final class Cli {
                 line.usage(streams.err());
                 return 1;
             }
-            return line.execute(given);
+            int status = line.execute(given);
+            if (status != 0) {
+                globals.loginAdvice().forEach(streams.err()::print);
+            }
+            return status;
         } catch (CommandException e) {
             return fail(streams.err(), program, e);
         }
@@ -293,7 +297,7 @@ public final class Cli {
             CommandLine line, String program, Globals globals, ConfigDefaults defaults) {
         PrintStream err = globals.streams().err();
         giveHelp(line);
-        CommandList.putFirst(line, "Flags of all commands");
+        CommandList.putFirst(line);
         return line.setAbbreviatedOptionsAllowed(false)
                 .setTrimQuotes(false)
                 .setUnmatchedOptionsArePositionalParams(false)

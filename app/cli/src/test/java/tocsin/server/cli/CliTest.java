@@ -362,6 +362,7 @@ class CliTest {
         List<String> subcommands =
                 CommandList.of(Cli.definition("tocsin"))
                         .lines()
+                        .filter(line -> line.startsWith("  "))
                         .map(line -> line.strip().split(" {2,}", 2)[0])
                         .toList();
         assertThat(subcommands)

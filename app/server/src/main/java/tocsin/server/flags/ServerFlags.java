@@ -20,14 +20,16 @@ import java.util.stream.Stream;
 /// turned into `Options`. The name of a mixin is its heading in the help.
 @Command(
         name = "tocsin",
-        description = "A gossip-clustered, highly available alert manager and PromQL rule engine.",
+        description =
+                "Sends alerts from Prometheus, or from its own rules, to PagerDuty, Slack, mail and"
+                        + " other receivers.",
         customSynopsis = {"tocsin [<flags>]", "       tocsin COMMAND [<flags>] [<arguments>]"},
         sortOptions = false)
 public class ServerFlags {
     @Option(
             names = "--config.file",
             paramLabel = "FILE",
-            description = "Alertmanager configuration file name.")
+            description = "Routes and receivers, in the format of Alertmanager.")
     String configFile = "alertmanager.yml";
 
     @Option(

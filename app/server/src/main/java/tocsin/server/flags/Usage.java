@@ -12,11 +12,30 @@ import picocli.CommandLine.Model.OptionSpec;
 import tocsin.duration.DurationText;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Formats the help like kingpin: each flag with its default, or else with a placeholder.
 final class Usage extends Help {
+    private static final Set<String> MAIN_FLAGS =
+            Set.of(
+                    "--config.file",
+                    "--rules",
+                    "--storage.path",
+                    "--web.listen-address",
+                    "--web.external-url",
+                    "--web.config.file",
+                    "--cluster.peer",
+                    "--cluster.peer-name");
+
+    private static final String NO_EFFECT = "Accepted for compatibility with Alertmanager";
+    private static final Comparator<String> SECTION_ORDER =
+            Comparator.<String, Boolean>comparing(NO_EFFECT::equals)
+                    .thenComparing(String.CASE_INSENSITIVE_ORDER);
+
     private static final IParamLabelRenderer DEFAULTS =
             new IParamLabelRenderer() {
                 @Override
@@ -43,18 +62,37 @@ final class Usage extends Help {
         return DEFAULTS;
     }
 
-    /// Gives each mixin a section. As argument groups, picocli would lay them out at every start.
+    /// Puts every flag but the main ones into a section. As argument groups, picocli would lay them
+    /// out at every start.
     @Override
     public List<ArgGroupSpec> optionSectionGroups() {
-        return commandSpec().mixins().entrySet().stream()
-                .map(mixin -> section(mixin.getKey(), mixin.getValue()))
-                .toList();
+        var sections = new TreeMap<String, ArgGroupSpec.Builder>(SECTION_ORDER);
+        for (OptionSpec flag : commandSpec().options()) {
+            if (!MAIN_FLAGS.contains(flag.longestName())) {
+                sections.computeIfAbsent(heading(flag), Usage::section).addArg(flag);
+            }
+        }
+        return sections.values().stream().map(ArgGroupSpec.Builder::build).toList();
     }
 
-    private static ArgGroupSpec section(String heading, CommandSpec flags) {
-        var section = ArgGroupSpec.builder().validate(false).heading("%n" + heading + "%n");
-        flags.options().forEach(section::addArg);
-        return section.build();
+    private String heading(OptionSpec flag) {
+        if (flag.description()[0].startsWith("No effect")) {
+            return NO_EFFECT;
+        }
+        for (var mixin : commandSpec().mixins().entrySet()) {
+            if (mixin.getValue().optionsMap().containsKey(flag.longestName())) {
+                return mixin.getKey();
+            }
+        }
+        return switch (flag.longestName().replaceFirst("\\..*", "")) {
+            case "--config", "--tocsin", "--kubernetes" -> "Configuration files";
+            case "--query", "--prometheus" -> "Queries";
+            default -> "General";
+        };
+    }
+
+    private static ArgGroupSpec.Builder section(String heading) {
+        return ArgGroupSpec.builder().validate(false).heading("%n" + heading + "%n");
     }
 
     private static boolean takesValue(OptionSpec flag) {

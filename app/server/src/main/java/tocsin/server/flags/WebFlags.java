@@ -20,7 +20,9 @@ final class WebFlags {
     @Option(
             names = "--web.listen-address",
             paramLabel = "ADDRESS",
-            description = "Address to listen on; port 0 lets the system choose. May be repeated.")
+            description =
+                    "Address to listen on (default: :9093); port 0 lets the system choose. May be"
+                            + " repeated.")
     List<String> listen = new ArrayList<>();
 
     @Option(

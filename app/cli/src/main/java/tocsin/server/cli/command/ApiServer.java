@@ -6,6 +6,7 @@ import tocsin.config.Storages;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
+import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.Network;
 import tocsin.http.Redaction;
 import tocsin.storage.remote.internal.QueryRequest;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// The server that a command calls: resolves paths against its URL, sends requests with an
@@ -37,6 +40,15 @@ public final class ApiServer implements AutoCloseable {
     /// The largest array that a JVM allocates.
     private static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE - 8;
 
+    private static final String LOGIN_ADVICE =
+            """
+            %s %s. Pass --http.config.file=FILE, where FILE has one of these lines:
+              authorization: {credentials_file: TOKEN_FILE}
+              basic_auth: {username: USER, password_file: PASSWORD_FILE}
+            To use it for every command, add "http.config.file: FILE" to ~/.config/tocsin/cli.yml.
+            """;
+
+    private final AtomicBoolean unauthorized = new AtomicBoolean();
     private final String base;
     private final URI withParameters;
     private final HttpSettings settings;
@@ -104,6 +116,11 @@ public final class ApiServer implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new CommandException("invalid server URL: " + e.getMessage());
         }
+    }
+
+    /// The URL of a path on this server, without credentials.
+    public String url(String path) {
+        return base + path;
     }
 
     void adviseIfUnreachable(String words) {
@@ -184,6 +201,7 @@ public final class ApiServer implements AutoCloseable {
                             sink);
             long millis = Duration.ofNanos(System.nanoTime() - started).toMillis();
             debug.accept(call + "status " + response.status() + " in " + millis + "ms");
+            unauthorized.set(response.status() == 401);
             return new Response(
                     response.status(), new String(response.body(), StandardCharsets.UTF_8));
         } catch (SocketTimeoutException _) {
@@ -199,6 +217,18 @@ public final class ApiServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new CommandException(call + "interrupted");
         }
+    }
+
+    /// How to log in, if the last response was a 401.
+    Optional<String> loginAdvice() {
+        if (!unauthorized.get()) {
+            return Optional.empty();
+        }
+        String cause =
+                settings.authorization() instanceof Authorization.None
+                        ? "needs credentials"
+                        : "refused the credentials";
+        return Optional.of(LOGIN_ADVICE.formatted(base, cause));
     }
 
     /// This server as a storage that evaluates queries.

@@ -158,6 +158,11 @@ public final class Globals implements AutoCloseable {
                                 this::debug));
     }
 
+    /// How to log in, for each server that has responded with 401.
+    public List<String> loginAdvice() {
+        return servers.values().stream().flatMap(server -> server.loginAdvice().stream()).toList();
+    }
+
     /// Stops the clients that the command started.
     @Override
     public void close() {

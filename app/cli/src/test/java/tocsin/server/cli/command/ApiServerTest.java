@@ -120,6 +120,35 @@ class ApiServerTest {
         assertThat(header(name)).isEqualTo(value);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "alert query --alertmanager.url=URL",
+                "silence add a=b -c why -a me --no-version-check --alertmanager.url=URL",
+                "problems --alertmanager.url=URL",
+                "explain DiskFull --alertmanager.url=URL",
+                "config history --alertmanager.url=URL",
+                "query instant URL up"
+            })
+    void a401SaysHowToGiveCredentials(String command) {
+        handler = exchange -> respond(exchange, 401, "Unauthorized");
+        CliRun ran = CliRun.of(command.replace("URL", url).split(" "));
+        assertThat(ran.status()).isOne();
+        assertThat(ran.err())
+                .contains("401", url + " needs credentials", "--http.config.file=FILE");
+    }
+
+    @Test
+    void wrongCredentialsAreNamedAsTheCauseAndOtherErrorsAreNot() {
+        String withLogin = url.replace("//", "//ana:hunter2@");
+        handler = exchange -> respond(exchange, 401, "Unauthorized");
+        assertThat(query(withLogin, "--output=simple").err())
+                .contains(url + " refused the credentials")
+                .doesNotContain("hunter2");
+        handler = exchange -> respond(exchange, 500, "broken");
+        assertThat(query(withLogin, "--output=simple").err()).contains("500").doesNotContain("credentials");
+    }
+
     @Test
     void readsACredentialFileOnce() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "b");
