@@ -16,6 +16,8 @@
     <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-autolink</artifactId></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId></dependency>
     <dependency><groupId>org.nibor.autolink</groupId><artifactId>autolink</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
@@ -41,6 +43,15 @@
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>
             <configuration><executable>${project.basedir}/../../tools/build-editor</executable></configuration>
+          </execution>
+          <execution>
+            <id>manual</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/../../tools/build-manual</executable>
+              <arguments><classpath/></arguments>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -25,7 +25,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing keeps restarting.", runbook: "docs/guides/monitoring.md#tocsinmemberrestarting"}
+            exp_annotations: {summary: "failing keeps restarting.", runbook: "/runbooks#tocsinmemberrestarting"}
 
   - interval: 1m
     input_series:
@@ -37,7 +37,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing cannot reach all of its peers.", runbook: "docs/guides/monitoring.md#tocsinpeerunreachable"}
+            exp_annotations: {summary: "failing cannot reach all of its peers.", runbook: "/runbooks#tocsinpeerunreachable"}
 
   - interval: 1m
     input_series:
@@ -51,7 +51,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "The clock of failing is over a minute from those of all its peers.", runbook: "docs/guides/monitoring.md#tocsinclockwrong"}
+            exp_annotations: {summary: "The clock of failing is over a minute from those of all its peers.", runbook: "/runbooks#tocsinclockwrong"}
 
   - interval: 1m
     input_series:
@@ -63,7 +63,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has changes that a peer has not acknowledged.", runbook: "docs/guides/monitoring.md#tocsinreplicationlagging"}
+            exp_annotations: {summary: "failing has changes that a peer has not acknowledged.", runbook: "/runbooks#tocsinreplicationlagging"}
 
   - interval: 1m
     input_series:
@@ -75,7 +75,7 @@ tests:
         eval_time: 46m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing lacks samples that its peers have.", runbook: "docs/guides/monitoring.md#tocsinsamplesincomplete"}
+            exp_annotations: {summary: "failing lacks samples that its peers have.", runbook: "/runbooks#tocsinsamplesincomplete"}
 
   - interval: 1m
     input_series:
@@ -89,7 +89,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/guides/monitoring.md#tocsinreloadfailed"}
+            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "/runbooks#tocsinreloadfailed"}
 
   - interval: 1m
     input_series:
@@ -101,7 +101,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/guides/monitoring.md#tocsinreloadfailed"}
+            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "/runbooks#tocsinreloadfailed"}
 
   - interval: 1m
     input_series:
@@ -113,7 +113,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing does not evaluate rules for some sources.", runbook: "docs/guides/monitoring.md#tocsintoomanysources"}
+            exp_annotations: {summary: "failing does not evaluate rules for some sources.", runbook: "/runbooks#tocsintoomanysources"}
 
   - interval: 1m
     input_series:
@@ -125,7 +125,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, kind: unlabelled, severity: warning}
-            exp_annotations: {summary: "Rules may miss some series, whose source is unlabelled.", runbook: "docs/guides/monitoring.md#tocsinserieswithoutsource"}
+            exp_annotations: {summary: "Rules may miss some series, whose source is unlabelled.", runbook: "/runbooks#tocsinserieswithoutsource"}
 
   - interval: 1m
     input_series:
@@ -137,7 +137,7 @@ tests:
         eval_time: 36m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has a different configuration than a peer.", runbook: "docs/guides/monitoring.md#tocsinconfigmismatch"}
+            exp_annotations: {summary: "failing has a different configuration than a peer.", runbook: "/runbooks#tocsinconfigmismatch"}
 
   - interval: 1m
     input_series:
@@ -153,7 +153,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, integration: slack, severity: critical}
-            exp_annotations: {summary: "failing fails to deliver to slack.", runbook: "docs/guides/monitoring.md#tocsinnotificationsfailing"}
+            exp_annotations: {summary: "failing fails to deliver to slack.", runbook: "/runbooks#tocsinnotificationsfailing"}
 
   - interval: 1m
     input_series:
@@ -165,7 +165,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, receiver: team, severity: critical}
-            exp_annotations: {summary: "Notifications to team were not delivered.", runbook: "docs/guides/monitoring.md#tocsindeadletters"}
+            exp_annotations: {summary: "Notifications to team were not delivered.", runbook: "/runbooks#tocsindeadletters"}
 
   - interval: 1m
     input_series:
@@ -177,7 +177,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing is rejecting new alerts.", runbook: "docs/guides/monitoring.md#tocsinalertsrejected"}
+            exp_annotations: {summary: "failing is rejecting new alerts.", runbook: "/runbooks#tocsinalertsrejected"}
 
   - interval: 1m
     input_series:
@@ -189,7 +189,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, rule_group: node, severity: critical}
-            exp_annotations: {summary: "failing fails to evaluate node.", runbook: "docs/guides/monitoring.md#tocsinrulefailures"}
+            exp_annotations: {summary: "failing fails to evaluate node.", runbook: "/runbooks#tocsinrulefailures"}
 
   - interval: 1m
     input_series:
@@ -206,11 +206,11 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: rejected, remote_name: far, severity: critical}
-            exp_annotations: {summary: "rejected cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+            exp_annotations: {summary: "rejected cannot write rule results to far.", runbook: "/runbooks#tocsinruleresultsnotstored"}
           - exp_labels: {job: tocsin, instance: full, remote_name: far, severity: critical}
-            exp_annotations: {summary: "full cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+            exp_annotations: {summary: "full cannot write rule results to far.", runbook: "/runbooks#tocsinruleresultsnotstored"}
           - exp_labels: {job: tocsin, instance: stuck, remote_name: far, severity: critical}
-            exp_annotations: {summary: "stuck cannot write rule results to far.", runbook: "docs/guides/monitoring.md#tocsinruleresultsnotstored"}
+            exp_annotations: {summary: "stuck cannot write rule results to far.", runbook: "/runbooks#tocsinruleresultsnotstored"}
 
   - interval: 1m
     input_series:
@@ -222,7 +222,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, rule_group: node, severity: warning}
-            exp_annotations: {summary: "failing skips evaluations of node.", runbook: "docs/guides/monitoring.md#tocsinruleevaluationsmissed"}
+            exp_annotations: {summary: "failing skips evaluations of node.", runbook: "/runbooks#tocsinruleevaluationsmissed"}
 
   - interval: 1m
     input_series:
@@ -236,7 +236,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, use: series, severity: warning}
-            exp_annotations: {summary: "failing is near its memory limit for series.", runbook: "docs/guides/monitoring.md#tocsinmemorynearlimit"}
+            exp_annotations: {summary: "failing is near its memory limit for series.", runbook: "/runbooks#tocsinmemorynearlimit"}
 
   - interval: 1m
     input_series:
@@ -248,7 +248,7 @@ tests:
         eval_time: 18m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/guides/monitoring.md#tocsindiskwritesfailing"}
+            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "/runbooks#tocsindiskwritesfailing"}
 
   - interval: 1m
     input_series:
@@ -260,7 +260,7 @@ tests:
         eval_time: 18m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/guides/monitoring.md#tocsindiskwritesfailing"}
+            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "/runbooks#tocsindiskwritesfailing"}
 
   - interval: 1m
     input_series:
@@ -272,7 +272,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, loop: pipeline, severity: warning}
-            exp_annotations: {summary: "failing has a saturated pipeline loop.", runbook: "docs/guides/monitoring.md#tocsineventloopsaturated"}
+            exp_annotations: {summary: "failing has a saturated pipeline loop.", runbook: "/runbooks#tocsineventloopsaturated"}
 
   # The heartbeat stops when samples from other jobs do.
   - interval: 1m
@@ -295,13 +295,13 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, scope: shop, severity: warning}
-            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "docs/guides/monitoring.md#tocsinteamconfigrejected"}
+            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "/runbooks#tocsinteamconfigrejected"}
       - {alertname: TocsinTeamLimitReached, eval_time: 19m, exp_alerts: []}
       - alertname: TocsinTeamLimitReached
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, scope: shop, limit: max_series, severity: warning}
-            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "docs/guides/monitoring.md#tocsinteamlimitreached"}
+            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "/runbooks#tocsinteamlimitreached"}
 
   - interval: 1m
     input_series:
@@ -312,7 +312,7 @@ tests:
         eval_time: 11m
         exp_alerts:
           - exp_labels: {job: tocsin, severity: warning}
-            exp_annotations: {summary: "A change of the configuration has left firing alerts without any integration.", runbook: "docs/guides/monitoring.md#tocsinalertsleftwithoutintegration"}
+            exp_annotations: {summary: "A change of the configuration has left firing alerts without any integration.", runbook: "/runbooks#tocsinalertsleftwithoutintegration"}
       - {alertname: TocsinAlertsLeftWithoutIntegration, eval_time: 75m, exp_alerts: []}
 
   - name: a cause that a built-in alert reports raises no second alert

@@ -9,14 +9,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemberdown'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinmemberdown'
 
       - alert: TocsinMemberRestarting
         expr: changes(process_start_time_seconds{job="tocsin"}[30m]) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps restarting."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemberrestarting'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinmemberrestarting'
 
       - alert: TocsinPeerUnreachable
         expr: |
@@ -26,7 +26,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach all of its peers."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinpeerunreachable'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinpeerunreachable'
 
       - alert: TocsinClockWrong
         expr: |
@@ -36,7 +36,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} is over a minute from those of all its peers."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinclockwrong'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinclockwrong'
 
       - alert: TocsinReplicationLagging
         expr: max without (map) (tocsin_mesh_replication_lag_seconds{job="tocsin"}) > 30
@@ -44,7 +44,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has changes that a peer has not acknowledged."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinreplicationlagging'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinreplicationlagging'
 
       - alert: TocsinSamplesIncomplete
         expr: tocsin_sample_replication_complete{job="tocsin"} == 0
@@ -52,7 +52,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks samples that its peers have."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinsamplesincomplete'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinsamplesincomplete'
 
       - alert: TocsinReloadFailed
         expr: |
@@ -62,7 +62,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has an invalid configuration or rule file."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinreloadfailed'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinreloadfailed'
 
       - alert: TocsinTooManySources
         expr: tocsin_rule_sources_over_limit{job="tocsin"} > 0
@@ -70,7 +70,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not evaluate rules for some sources."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsintoomanysources'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsintoomanysources'
 
       - alert: TocsinSeriesWithoutSource
         expr: max without (instance, pod) (tocsin_source_problems{job="tocsin"}) > 0
@@ -78,7 +78,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Rules may miss some series, whose source is {{ $labels.kind }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinserieswithoutsource'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinserieswithoutsource'
 
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
@@ -86,7 +86,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a different configuration than a peer."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinconfigmismatch'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinconfigmismatch'
 
       - alert: TocsinNotificationsFailing
         expr: |
@@ -98,7 +98,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to deliver to {{ $labels.integration }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinnotificationsfailing'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinnotificationsfailing'
 
       - alert: TocsinDeadLetters
         expr: |
@@ -108,14 +108,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Notifications to {{ $labels.receiver }} were not delivered."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsindeadletters'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsindeadletters'
 
       - alert: TocsinAlertsRejected
         expr: increase(tocsin_alerts_limited_total{job="tocsin"}[10m]) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} is rejecting new alerts."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinalertsrejected'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinalertsrejected'
 
       - alert: TocsinRuleFailures
         expr: |
@@ -125,7 +125,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to evaluate {{ $labels.rule_group }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinrulefailures'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinrulefailures'
 
       - alert: TocsinRuleResultsNotStored
         expr: |
@@ -136,7 +136,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write rule results to {{ $labels.remote_name }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleresultsnotstored'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinruleresultsnotstored'
 
       - alert: TocsinRuleEvaluationsMissed
         expr: increase(prometheus_rule_group_iterations_missed_total{job="tocsin"}[5m]) > 0
@@ -144,7 +144,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinruleevaluationsmissed'
 
       - alert: TocsinAlertsLeftWithoutIntegration
         expr: |
@@ -154,7 +154,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A change of the configuration has left firing alerts without any integration."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinalertsleftwithoutintegration'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinalertsleftwithoutintegration'
 
       - alert: TocsinTeamConfigRejected
         expr: max without (instance, pod) (tocsin_team_documents_rejected{job="tocsin"}) > 0
@@ -162,14 +162,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Rules or routes of {{ or $labels.scope \"a team\" }} were rejected."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinteamconfigrejected'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinteamconfigrejected'
 
       - alert: TocsinTeamLimitReached
         expr: sum without (instance, pod) (increase(tocsin_team_limit_reached_total{job="tocsin"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.scope }} has reached its limit {{ $labels.limit }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinteamlimitreached'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinteamlimitreached'
 
       - alert: TocsinMemoryNearLimit
         expr: |
@@ -179,7 +179,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is near its memory limit for {{ $labels.use }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemorynearlimit'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinmemorynearlimit'
 
       - alert: TocsinDiskWritesFailing
         expr: |
@@ -190,7 +190,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write to its data directory."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsindiskwritesfailing'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsindiskwritesfailing'
 
       - alert: TocsinEventLoopSaturated
         expr: rate(tocsin_loop_busy_seconds_total{job="tocsin"}[5m]) > 0.9
@@ -198,4 +198,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a saturated {{ $labels.loop }} loop."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsineventloopsaturated'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsineventloopsaturated'

@@ -1,4 +1,5 @@
-# For a dead man's switch: fires as long as samples arrive and rules are evaluated. See docs/guides/monitoring.md.
+# For a dead man's switch: fires as long as samples arrive and rules are evaluated.
+# Any member has the instructions at /manual/guides/monitoring.html#dead-mans-switch.
 groups:
   - name: tocsin-heartbeat
     rules:

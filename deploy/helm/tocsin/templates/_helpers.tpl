@@ -92,3 +92,8 @@ so adding one to a running StatefulSet would split the cluster during the rollou
   {{- if $generate }}{{ include "tocsin.name" . }}-mesh{{ end }}
 {{- end }}
 {{- end }}
+
+{{/* The URL of the members' manual. Without an external URL, it needs the port-forward of the notes. */}}
+{{- define "tocsin.manual" -}}
+{{- include "tocsin.externalUrl" . | default (printf "%s://localhost:9093%s" (include "tocsin.scheme" .) (include "tocsin.prefix" .)) | trimSuffix "/" }}/manual
+{{- end }}

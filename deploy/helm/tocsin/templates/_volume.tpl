@@ -18,7 +18,7 @@ a StatefulSet's claims, so the installed kind stays. Charts up to 0.4.0 ignored 
   {{- end }}
   {{- $volume := dict "emptyDir" (ternary (pick $fields "medium" "sizeLimit" | toJson) "" $used) }}
   {{- if ne $used $wanted }}
-    {{- $_ := set $volume "warning" (printf "members keep their %s volumes, because a StatefulSet cannot change them. Set storage.emptyDir=%t, or replace the StatefulSet; see deploy/README.md." (ternary "emptyDir" "persistent" $used) $used) }}
+    {{- $_ := set $volume "warning" (printf "members keep their %s volumes, because a StatefulSet cannot change them. Set storage.emptyDir=%t, or replace the StatefulSet; see /manual/project/deploy/index.html#without-persistent-volumes on any member." (ternary "emptyDir" "persistent" $used) $used) }}
   {{- end }}
   {{- $_ := set . "tocsinVolume" $volume }}
 {{- end }}

@@ -466,7 +466,8 @@ scenario("axe-core finds no serious violation, and no page is wider than the scr
   await open("status");
   const sections = await page.$$eval(".bar nav a", (links) => links.slice(1).map((link) => link.href));
   const details = ["?filter=alertname%3D~%22Wave|DiskFull|Alert8%22&open=all", `alerts/${wave}`, `alerts/${wave}/why`, `silences/${await postSilence()}`,
-    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager", "recurring-silences/new", "banner"];
+    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager", "recurring-silences/new", "banner",
+    "manual/guides/switch-systemd.html"];
   const found = [];
   for (const address of [...sections, ...details.map((path) => url + path)]) {
     // The unfiltered history repeats one kind of row hundreds of times, which only makes the check slow.
@@ -493,4 +494,48 @@ scenario("both kinds of mail are previewed, and fit a phone", async () => {
     assert.ok(await mail.evaluate((root) => root.scrollWidth <= root.clientWidth));
   }
   await page.close();
+});
+
+scenario("the manual is searched, and its links lead to their sections without a request to another site", async () => {
+  page = await login("admin");
+  const requested = new Set();
+  page.on("request", (request) => requested.add(new URL(request.url()).origin));
+  page.on("response", (response) => response.status() >= 400 && response.url().includes("/manual/") && errors.push(response.url()));
+  await open("manual");
+  await loads(page.getByRole("link", { name: "overview" }).click());
+  assert.ok(await page.$eval("main img", (image) => image.naturalWidth > 0));
+
+  const field = page.getByRole("searchbox");
+  await field.fill("TocsinPeerLost");
+  await loads(field.press("Enter"));
+  await loads(page.locator("#results a").first().click());
+  await see(":target", "TocsinPeerLost");
+  await loads(page.getByRole("link", { name: "find out why it is unreachable" }).click());
+  await see(":target", "A peer runs but is unreachable");
+
+  await open("manual/search.html");
+  for (const [query, expected] of [["--web.cors.origin", "Cross-site requests"], ["How do I switch with systemd?", "Switch on a systemd host"],
+    ["page did not arrive", "A page did not arrive"], ["MemoryDenyWrite", "Install Tocsin"], ["keycloak", "Keycloak"]]) {
+    await field.fill(query);
+    const best = (await page.locator("#results a").allInnerTexts()).slice(0, 3);
+    assert.ok(best.some((title) => title.includes(expected)), `${query}: ${best}`);
+  }
+  assert.deepEqual(await violations(), []);
+  await open(`manual/search.html?q=${encodeURIComponent("<img src=x> ([*")}`);
+  await see("#count", 'No section contains "<img src=x> ([*"');
+  await field.fill("<hidden>");
+  await see("#results mark", "<hidden>");
+  assert.deepEqual([...requested], [new URL(url).origin]);
+  await page.close();
+});
+
+scenario("problems and runbooks link into the manual", async () => {
+  await open("banner");
+  await loads(page.locator(".panel", { hasText: "Notifications to pager" }).getByRole("link", { name: "manual" }).first().click());
+  await see(":target", "TocsinReceiverFailing");
+  await open("runbooks#tocsinmemberdown");
+  await see(":target", "TocsinMemberDown");
+  await loads(page.locator("main a[href*='#']").first().click());
+  await see("header", "manual");
+  await see(":target");
 });

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The kinds of problem, in the order of the banner. `docs/reference/problems.md` has a row for
+/// The kinds of problem, in the order of the banner. `docs/guides/problems.md` has a section for
 /// each.
 public enum ProblemKind {
     SHADOW_FAILING(Level.CRITICAL, "shadow"),
@@ -147,6 +147,17 @@ public enum ProblemKind {
     /// The console's page with the details, relative to the root.
     public String page() {
         return page;
+    }
+
+    /// The kind's section of the manual, relative to the root.
+    public String manualPage() {
+        String heading =
+                switch (this) {
+                    case HEARTBEAT_MISSING -> "TocsinHeartbeatMissing";
+                    case SCHEDULE_PROBLEM -> "TocsinScheduleProblem";
+                    default -> alarm.map(Alarm::name).orElse(name());
+                };
+        return "manual/guides/problems.html#" + heading.toLowerCase(Locale.ROOT);
     }
 
     /// Empty for advice, and for alerts whose labels the user chooses.

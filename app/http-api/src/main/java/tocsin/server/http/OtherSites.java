@@ -44,10 +44,12 @@ public final class OtherSites implements Detector {
     /// Logs a warning if nothing keeps other sites out.
     public void warnIfOpen(WebSecurity security) {
         if (!areNamed() && !security.requiresAuthentication()) {
-            LOG.warn(
-                    "Any web page can read alerts and create silences through a visitor's browser."
-                            + " {}",
-                    ADVICE);
+            LOG.atWarn()
+                    .addKeyValue("manual", "/manual/guides/security.html#cross-site-requests")
+                    .log(
+                            "Any web page can read alerts and create silences through a visitor's"
+                                    + " browser. {}",
+                            ADVICE);
         }
     }
 

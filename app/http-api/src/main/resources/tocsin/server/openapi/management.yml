@@ -18,6 +18,18 @@ paths:
     get: {summary: Browse the OpenAPI description, responses: {"200": {$ref: "#/components/responses/Page"}}}
   /runbooks:
     get: {summary: Read the runbooks of the alerts on Tocsin itself, responses: {"200": {$ref: "#/components/responses/Page"}}}
+  /manual:
+    get:
+      summary: Read the contents of the manual
+      description: Without a final slash, it redirects to the address with one.
+      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {description: See /manual/}}
+  /manual/{file}:
+    get:
+      summary: A page, image, stylesheet or script of the manual
+      parameters: [{name: file, in: path, required: true, description: It may contain slashes, schema: {type: string}, example: search.html}]
+      responses:
+        "200": {description: OK, content: {text/html: {}, text/css: {}, text/javascript: {}, image/png: {}, "image/svg+xml": {}}}
+        default: {$ref: "#/components/responses/PageError"}
   /-/login:
     get:
       summary: Start an OpenID Connect login

@@ -769,6 +769,7 @@ components:
         state: {type: string, enum: [quiet, pending, firing]}
         summary: {type: string}
         advice: {type: string}
+        manual: {type: string, description: "The path of the problem's section in this member's manual, without the route prefix"}
     Sources:
       type: object
       required: [sources, problems]

@@ -197,6 +197,7 @@ public final class Demo {
                                     ? ""
                                     : " --alertmanager.url=" + url(0)));
         }
+        out.println("  manual         " + url(0) + "/manual/");
         out.println("  configuration  " + example());
         out.println("Press Ctrl-C to stop the demo and delete its data.\n");
     }

@@ -22,6 +22,7 @@ import java.util.List;
 /// Connections are unencrypted only on loopback or by explicit request.
 final class MeshTrust {
     private static final Logger LOG = LoggerFactory.getLogger(MeshTrust.class);
+    private static final String MANUAL = "/manual/guides/security.html#cluster-traffic";
 
     private MeshTrust() {}
 
@@ -36,14 +37,18 @@ final class MeshTrust {
             return Trust.CLEAR_TEXT;
         }
         if (security.clearText()) {
-            LOG.warn(
-                    "Cluster traffic is not encrypted, and members are not authenticated; set"
-                            + " --cluster.secret-file or --cluster.tls-config");
+            LOG.atWarn()
+                    .addKeyValue("manual", MANUAL)
+                    .log(
+                            "Cluster traffic is not encrypted, and members are not authenticated;"
+                                    + " set --cluster.secret-file or --cluster.tls-config");
             return Trust.CLEAR_TEXT;
         }
-        LOG.warn(
-                "Cluster traffic is encrypted, but members are not authenticated; set"
-                        + " --cluster.secret-file or --cluster.tls-config");
+        LOG.atWarn()
+                .addKeyValue("manual", MANUAL)
+                .log(
+                        "Cluster traffic is encrypted, but members are not authenticated; set"
+                                + " --cluster.secret-file or --cluster.tls-config");
         return new Unproven();
     }
 

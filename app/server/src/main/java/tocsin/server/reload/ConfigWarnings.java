@@ -48,7 +48,7 @@ public final class ConfigWarnings {
         try {
             judge(Set.of());
             unreadable = reader.inForce().secrets();
-            checkSecrets().forEach(warning -> LOG.atWarn().log(warning.text()));
+            checkSecrets().forEach(ConfigWarnings::log);
         } finally {
             lock.unlock();
         }
@@ -90,9 +90,13 @@ public final class ConfigWarnings {
         found.addAll(Verdict.of(files, teams, running.routing().pipeline()));
         found.addAll(Verdict.advisories(files, teams));
         current = found;
-        current.stream()
-                .filter(each -> !logged.contains(each))
-                .forEach(each -> LOG.atWarn().log(each.text()));
+        current.stream().filter(each -> !logged.contains(each)).forEach(ConfigWarnings::log);
+    }
+
+    private static void log(Verdict.Warning warning) {
+        LOG.atWarn()
+                .addKeyValue("manual", "/manual/guides/configuration.html#warnings")
+                .log(warning.text());
     }
 
     private List<Verdict.Warning> checkSecrets() {

@@ -32,6 +32,8 @@ import tocsin.server.ui.explain.NoisePage;
 import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
+import tocsin.server.ui.manual.ManualPages;
+import tocsin.server.ui.manual.RunbooksPage;
 import tocsin.server.ui.notebooks.NotebooksPage;
 import tocsin.server.ui.notebooks.ScopedNotebooks;
 import tocsin.server.ui.oncall.OnCallPage;
@@ -56,7 +58,6 @@ import tocsin.server.ui.status.ClusterOverview;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
-import tocsin.server.ui.status.RunbooksPage;
 import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 import tocsin.server.ui.status.TeamsPage;
@@ -138,6 +139,7 @@ public final class UserInterface {
                 new TeamNarrowing(picker),
                 new TeamChoicePage(picker, render),
                 new ApiPage(render),
+                new ManualPages(render),
                 new RunbooksPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting(), render),
                 new ShadowRulesPage(shadowRules, ports.alerting()::now, render),

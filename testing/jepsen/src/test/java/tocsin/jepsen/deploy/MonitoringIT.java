@@ -41,7 +41,6 @@ class MonitoringIT {
     private static Daemon member;
     private static Daemon peer;
     private static String url;
-    private static String manual;
 
     /// Uses the manual's heartbeat route, a default receiver that fails, a team and a storage.
     @BeforeAll
@@ -49,7 +48,7 @@ class MonitoringIT {
         String address = "127.0.0.1:" + FreePort.find();
         String mesh = "127.0.0.1:" + FreePort.find();
         url = "http://" + address;
-        manual = Files.readString(ROOT.resolve("docs/guides/monitoring.md"));
+        String manual = Files.readString(ROOT.resolve("docs/guides/monitoring.md"));
         String routing =
                 matches("# alertmanager.yml[^`]*", manual)
                         .getFirst()
@@ -126,11 +125,12 @@ class MonitoringIT {
     @Test
     void everyAlertHasATestAndARunbook() throws IOException {
         String tests = read("alerts.test.yml");
+        String runbooks = Files.readString(ROOT.resolve("docs/guides/runbooks.md"));
         assertThat(matches("(?<=alert: )\\w+", read("alerts.yml")))
                 .isNotEmpty()
                 .allSatisfy(name -> {
                     assertThat(tests).contains("alertname: " + name + "\n");
-                    assertThat(manual).contains("### " + name + "\n");
+                    assertThat(runbooks).contains("## " + name + "\n");
                 });
     }
 

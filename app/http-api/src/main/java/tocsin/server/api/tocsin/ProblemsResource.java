@@ -51,6 +51,7 @@ public final class ProblemsResource {
         json.writeStringField("state", problem.state().word());
         json.writeStringField("summary", problem.summary());
         json.writeStringField("advice", problem.advice());
+        json.writeStringField("manual", "/" + problem.kind().manualPage());
         json.writeEndObject();
     }
 }

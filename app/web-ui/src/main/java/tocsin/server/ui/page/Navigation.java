@@ -48,7 +48,8 @@ record Navigation(List<Item> direct, List<Group> groups) {
                                 item("Sources", "sources", current),
                                 item("Shadow report", "shadow", current),
                                 item("Shadow rules", "shadow/rules", current),
-                                item("Status", "status", current))));
+                                item("Status", "status", current),
+                                item("Manual", "manual/", current))));
     }
 
     private static Item item(String name, String path, String current) {

@@ -4,6 +4,7 @@ import com.github.mustachejava.DefaultMustacheFactory;
 
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
@@ -201,6 +202,16 @@ public final class Rendering {
     /// behind a proxy.
     public static Response redirect(UriInfo uri, String path) {
         return Response.status(303).header(HttpHeaders.LOCATION, root(uri) + path).build();
+    }
+
+    /// Responds with a file of the build. Browsers keep it, and ask whether an upgrade changed it.
+    public static Response file(byte[] content, String mediaType, Request request) {
+        var tag = new EntityTag(hash(content));
+        Response.ResponseBuilder unchanged = request.evaluatePreconditions(tag);
+        Response response =
+                secured((unchanged == null ? Response.ok(content, mediaType) : unchanged).tag(tag));
+        response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-cache");
+        return response;
     }
 
     private Response respond(int status, Page page, Frame frame) {
