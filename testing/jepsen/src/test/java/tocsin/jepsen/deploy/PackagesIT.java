@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /// Packages the current jars, installs them in a sandbox without the checkout, a JDK or Maven, and
 /// runs them as an ordinary user.
@@ -29,6 +30,7 @@ import java.util.List;
 @Jvms(2)
 class PackagesIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
+    private static final String SANDBOX = ROOT + "/deploy/linux/test-sandbox";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String JVM = "TOCSIN_JAVA_OPTS=-XX:TieredStopAtLevel=1 ";
 
@@ -72,6 +74,52 @@ class PackagesIT {
                 tocsin
                         + " '--config.file=my tocsin/etc/tocsin/alertmanager.yml'"
                         + " --cluster.listen-address=");
+    }
+
+    /// Like the packages up to 0.6.0, the earlier one has its flags in a conffile.
+    @Test
+    void anUpgradeKeepsTheFlagsAndWarnsOfAnAlertmanagerOnTheSamePort() {
+        String sandbox = shell("mkdir upgrade; cd upgrade; pwd");
+        Function<String, String> inside =
+                script ->
+                        Commands.run(List.of(SANDBOX, sandbox, "exec 2>&1; " + script)).required();
+        inside.apply(
+                """
+                mkdir -p old/DEBIAN old/etc/default
+                echo 'ARGS="--storage.path=/old"' >old/etc/default/tocsin
+                echo /etc/default/tocsin >old/DEBIAN/conffiles
+                dpkg-deb --field ../*.deb | sed 's/^Version:.*/Version: 0.6.0/' >old/DEBIAN/control
+                dpkg-deb --build old old.deb
+                dpkg -i old.deb
+                rm -f /etc/systemd/system/*.wants/prometheus-alertmanager.service
+                printf '%s\\n' '[Service]' 'ExecStart=/bin/true' '[Install]' 'WantedBy=multi-user.target' \\
+                  >/etc/systemd/system/alertmanager.service
+                systemctl enable alertmanager
+                """);
+        assertThat(inside.apply("dpkg -i ../*.deb"))
+                .contains("uses port 9093", "systemctl disable --now alertmanager");
+        assertThat(inside.apply("cat /etc/default/tocsin"))
+                .isEqualTo("ARGS=\"--storage.path=/old\"");
+
+        String configure = "; /var/lib/dpkg/info/tocsin.postinst configure 0.6.0";
+        assertThat(
+                        inside.apply(
+                                "echo 'ARGS=--web.listen-address=:9193' >/etc/default/tocsin"
+                                        + configure))
+                .as("in shadow mode on another port")
+                .isEmpty();
+        assertThat(
+                        inside.apply(
+                                "sed -i 's/true/& --web.listen-address 0.0.0.0:9193/'"
+                                        + " /etc/systemd/system/alertmanager.service"
+                                        + configure))
+                .contains("uses port 9193");
+        inside.apply("systemctl disable alertmanager");
+        assertThat(inside.apply("true" + configure)).isEmpty();
+
+        inside.apply("dpkg --purge tocsin; test ! -e /etc/default/tocsin; dpkg -i ../*.deb");
+        assertThat(inside.apply(". /etc/default/tocsin; echo $ARGS"))
+                .contains("--web.cors.origin= ");
     }
 
     /// Runs alone, because the start-up cache gets only the CPU time that others leave.
@@ -144,7 +192,7 @@ class PackagesIT {
     }
 
     private static List<String> sandbox(String script) {
-        return List.of(ROOT + "/deploy/linux/test-sandbox", folder.toString(), script);
+        return List.of(SANDBOX, folder.toString(), script);
     }
 
     private static String shell(String script) {
