@@ -47,7 +47,7 @@ final class ExamplesTest {
     @TempDir Path folder;
 
     /// `SecurityManualTest` loads the web configurations, which need certificates, and the chart's
-    /// tests load its values and the Kubernetes manifests.
+    /// tests load its values and the Kubernetes manifests. `ShippedFlagsTest` reads Compose files.
     static Stream<Example> files() {
         return Manual.examples()
                 .filter(each ->
@@ -55,6 +55,7 @@ final class ExamplesTest {
                                 && !each.page().equals("docs/guides/security.md")
                                 && !each.text().startsWith("# values.yaml")
                                 && !each.text().startsWith("# manifests/")
+                                && !each.text().startsWith("# compose.yaml")
                                 && !isIncluded(each));
     }
 

@@ -325,6 +325,16 @@ class ChartTest {
     }
 
     @Test
+    void theValuesForANewInstallationNameMembersAndKeepOtherSitesOut() throws IOException {
+        String values = Files.readString(DEPLOY.resolve("kubernetes/values.yaml"));
+        Container member = member(render(values + "strictValues: true\n"));
+        assertValidArguments(member);
+        assertThat(member.getArgs())
+                .contains("--web.cors.origin=", "--cluster.peer-name=$(POD_NAME)");
+        assertThat(member.getEnv()).anyMatch(variable -> variable.getName().equals("POD_NAME"));
+    }
+
+    @Test
     void flagsInExtraArgsAreNotRepeated() throws IOException {
         assertValidArguments(
                 member(

@@ -1,0 +1,13 @@
+# Values for a new installation of the chart. See docs/guides/switch-kubernetes.md.
+
+# The Secret that has your alertmanager.yml and its templates.
+existingSecrets:
+  alertmanager: {name: tocsin-routes, key: alertmanager.yml}
+
+# No other site may call the API from a browser. List the origin of a dashboard that must.
+corsOrigin: ""
+
+# Logs, the console and `explain` name a member after its pod, and not by a random ID.
+extraEnv:
+  - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+extraArgs: [--cluster.peer-name=$(POD_NAME)]
