@@ -515,7 +515,8 @@ scenario("the manual is searched, and its links lead to their sections without a
 
   await open("manual/search.html");
   for (const [query, expected] of [["--web.cors.origin", "Cross-site requests"], ["How do I switch with systemd?", "Switch on a systemd host"],
-    ["page did not arrive", "A page did not arrive"], ["MemoryDenyWrite", "Install Tocsin"], ["keycloak", "Keycloak"]]) {
+    ["page did not arrive", "A page did not arrive"], ["MemoryDenyWrite", "Install Tocsin"], ["keycloak", "Keycloak"],
+    ["rotate secret", "Rotating the secret"], ["why was I not paged", "A page did not arrive"]]) {
     await field.fill(query);
     const best = (await page.locator("#results a").allInnerTexts()).slice(0, 3);
     assert.ok(best.some((title) => title.includes(expected)), `${query}: ${best}`);

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -219,16 +218,18 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    /// How to log in, if the last response was a 401.
-    Optional<String> loginAdvice() {
-        if (!unauthorized.get()) {
-            return Optional.empty();
-        }
+    /// Whether the last response was a 401.
+    boolean isUnauthorized() {
+        return unauthorized.get();
+    }
+
+    /// How to log in, for a user who has got a 401.
+    public String loginAdvice() {
         String cause =
                 settings.authorization() instanceof Authorization.None
                         ? "needs credentials"
                         : "refused the credentials";
-        return Optional.of(LOGIN_ADVICE.formatted(base, cause));
+        return LOGIN_ADVICE.formatted(base, cause);
     }
 
     /// This server as a storage that evaluates queries.

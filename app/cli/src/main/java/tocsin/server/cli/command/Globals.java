@@ -160,7 +160,10 @@ public final class Globals implements AutoCloseable {
 
     /// How to log in, for each server that has responded with 401.
     public List<String> loginAdvice() {
-        return servers.values().stream().flatMap(server -> server.loginAdvice().stream()).toList();
+        return servers.values().stream()
+                .filter(ApiServer::isUnauthorized)
+                .map(ApiServer::loginAdvice)
+                .toList();
     }
 
     /// Stops the clients that the command started.

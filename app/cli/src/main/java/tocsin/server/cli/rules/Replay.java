@@ -199,6 +199,11 @@ public final class Replay implements Callable<Integer> {
                         run(input, changed, compares ? "after" : "replay"),
                         before);
         write(report);
+        // A failed query is only a warning of the report, so the command itself does not fail.
+        if (report.after().warnings().stream().anyMatch(each -> each.contains("status 401"))) {
+            url.map(address -> globals.server(address).loginAdvice())
+                    .ifPresent(globals.streams().err()::print);
+        }
         if (strict && !report.after().warnings().isEmpty()) {
             globals.streams()
                     .err()

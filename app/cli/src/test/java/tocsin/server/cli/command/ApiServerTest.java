@@ -139,6 +139,17 @@ class ApiServerTest {
     }
 
     @Test
+    void aReplayWhoseQueriesGetA401SaysSoToo() throws IOException {
+        handler = exchange -> respond(exchange, 401, "Unauthorized");
+        Path rules =
+                Files.writeString(
+                        directory.resolve("rules.yml"),
+                        "groups: [{name: a, rules: [{alert: A, expr: up}]}]");
+        assertThat(CliRun.of("replay", "--rules=" + rules, "--url=" + url, "--from=5m").err())
+                .contains(url + " needs credentials");
+    }
+
+    @Test
     void wrongCredentialsAreNamedAsTheCauseAndOtherErrorsAreNot() {
         String withLogin = url.replace("//", "//ana:hunter2@");
         handler = exchange -> respond(exchange, 401, "Unauthorized");
@@ -146,7 +157,9 @@ class ApiServerTest {
                 .contains(url + " refused the credentials")
                 .doesNotContain("hunter2");
         handler = exchange -> respond(exchange, 500, "broken");
-        assertThat(query(withLogin, "--output=simple").err()).contains("500").doesNotContain("credentials");
+        assertThat(query(withLogin, "--output=simple").err())
+                .contains("500")
+                .doesNotContain("credentials");
     }
 
     @Test

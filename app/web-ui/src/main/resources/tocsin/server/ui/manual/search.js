@@ -13,8 +13,8 @@ const sections = SECTIONS.map((section) => ({
   lower: { page: section.page.toLowerCase(), heading: section.heading.toLowerCase(), text: section.text.toLowerCase() },
 }));
 
-// "silences" and "silenced" also find "silence".
-const stem = (word) => word.replace(/^([a-z]{4,}?)(ing|ed|es|s)$/, "$1");
+// "rotate" also finds "rotating" and "rotation".
+const stem = (word) => word.replace(/^([a-z]{4,}?)(ing|ions?|e[ds]?|s)$/, "$1");
 
 function wordsOf(query) {
   const all = query.toLowerCase().split(/\s+/).map((word) => word.replace(/^["'`(]+|["'`),.:?]+$/g, "")).filter(Boolean);
@@ -24,7 +24,8 @@ function wordsOf(query) {
 
 // Zero unless the section has every word.
 function score({ lower, weight }, words, phrase) {
-  let sum = lower.heading === phrase ? 20 : lower.heading.includes(phrase) ? 6 : words.length > 1 && lower.text.includes(phrase) ? 3 : 0;
+  let sum = lower.heading === phrase ? 20 : lower.heading.includes(phrase) || (words.length > 1 && lower.text.includes(phrase)) ? 8 : 0;
+  if (lower.heading === lower.page && words.every((word) => lower.page.includes(word))) sum += 3;
   for (const word of words) {
     const count = lower.text.split(word).length - 1;
     const points = (lower.heading.includes(word) ? 6 : 0) + (lower.page.includes(word) ? 2 : 0) + 4 * count / (count + 1 + lower.text.length / 1000);
