@@ -22,7 +22,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 
 /// Packages the current jars, installs them in a sandbox without the checkout, a JDK or Maven, and
 /// runs them as an ordinary user.
@@ -79,11 +78,7 @@ class PackagesIT {
     /// Like the packages up to 0.6.0, the earlier one has its flags in a conffile.
     @Test
     void anUpgradeKeepsTheFlagsAndWarnsOfAnAlertmanagerOnTheSamePort() {
-        String sandbox = shell("mkdir upgrade; cd upgrade; pwd");
-        Function<String, String> inside =
-                script ->
-                        Commands.run(List.of(SANDBOX, sandbox, "exec 2>&1; " + script)).required();
-        inside.apply(
+        upgraded(
                 """
                 mkdir -p old/DEBIAN old/etc/default
                 echo 'ARGS="--storage.path=/old"' >old/etc/default/tocsin
@@ -96,30 +91,28 @@ class PackagesIT {
                   >/etc/systemd/system/alertmanager.service
                 systemctl enable alertmanager
                 """);
-        assertThat(inside.apply("dpkg -i ../*.deb"))
+        assertThat(upgraded("dpkg -i ../*.deb"))
                 .contains("uses port 9093", "systemctl disable --now alertmanager");
-        assertThat(inside.apply("cat /etc/default/tocsin"))
-                .isEqualTo("ARGS=\"--storage.path=/old\"");
+        assertThat(upgraded("cat /etc/default/tocsin")).isEqualTo("ARGS=\"--storage.path=/old\"");
 
         String configure = "; /var/lib/dpkg/info/tocsin.postinst configure 0.6.0";
         assertThat(
-                        inside.apply(
+                        upgraded(
                                 "echo 'ARGS=--web.listen-address=:9193' >/etc/default/tocsin"
                                         + configure))
                 .as("in shadow mode on another port")
                 .isEmpty();
         assertThat(
-                        inside.apply(
+                        upgraded(
                                 "sed -i 's/true/& --web.listen-address 0.0.0.0:9193/'"
                                         + " /etc/systemd/system/alertmanager.service"
                                         + configure))
                 .contains("uses port 9193");
-        inside.apply("systemctl disable alertmanager");
-        assertThat(inside.apply("true" + configure)).isEmpty();
+        upgraded("systemctl disable alertmanager");
+        assertThat(upgraded("true" + configure)).isEmpty();
 
-        inside.apply("dpkg --purge tocsin; test ! -e /etc/default/tocsin; dpkg -i ../*.deb");
-        assertThat(inside.apply(". /etc/default/tocsin; echo $ARGS"))
-                .contains("--web.cors.origin= ");
+        upgraded("dpkg --purge tocsin; test ! -e /etc/default/tocsin; dpkg -i ../*.deb");
+        assertThat(upgraded(". /etc/default/tocsin; echo $ARGS")).contains("--web.cors.origin= ");
     }
 
     /// Runs alone, because the start-up cache gets only the CPU time that others leave.
@@ -197,6 +190,13 @@ class PackagesIT {
 
     private static String shell(String script) {
         return Commands.run(sandbox(script)).required();
+    }
+
+    /// Runs a script in a sandbox of its own, and returns both its streams.
+    private static String upgraded(String script) {
+        Path own = folder.resolve("upgrade");
+        run("mkdir", "-p", own.toString());
+        return Commands.run(List.of(SANDBOX, own.toString(), "exec 2>&1; " + script)).required();
     }
 
     private static void run(String... command) {

@@ -39,14 +39,6 @@ public final class ApiServer implements AutoCloseable {
     /// The largest array that a JVM allocates.
     private static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE - 8;
 
-    private static final String LOGIN_ADVICE =
-            """
-            %s %s. Pass --http.config.file=FILE, where FILE has one of these lines:
-              authorization: {credentials_file: TOKEN_FILE}
-              basic_auth: {username: USER, password_file: PASSWORD_FILE}
-            To use it for every command, add "http.config.file: FILE" to ~/.config/tocsin/cli.yml.
-            """;
-
     private final AtomicBoolean unauthorized = new AtomicBoolean();
     private final String base;
     private final URI withParameters;
@@ -229,7 +221,13 @@ public final class ApiServer implements AutoCloseable {
                 settings.authorization() instanceof Authorization.None
                         ? "needs credentials"
                         : "refused the credentials";
-        return LOGIN_ADVICE.formatted(base, cause);
+        return """
+        %s %s. Pass --http.config.file=FILE, where FILE has one of these lines:
+          authorization: {credentials_file: TOKEN_FILE}
+          basic_auth: {username: USER, password_file: PASSWORD_FILE}
+        To use it for every command, add "http.config.file: FILE" to ~/.config/tocsin/cli.yml.
+        """
+                .formatted(base, cause);
     }
 
     /// This server as a storage that evaluates queries.
