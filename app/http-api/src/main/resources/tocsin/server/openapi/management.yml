@@ -22,11 +22,11 @@ paths:
     get:
       summary: Read the contents of the manual
       description: Without a final slash, it redirects to the address with one.
-      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {description: See /manual/}}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, "200": {$ref: "#/components/responses/Page"}}
   /manual/{file}:
     get:
       summary: A page, image, stylesheet or script of the manual
-      parameters: [{name: file, in: path, required: true, description: It may contain slashes, schema: {type: string}, example: search.html}]
+      description: The file's path may contain slashes.
       responses:
         "200": {description: OK, content: {text/html: {}, text/css: {}, text/javascript: {}, image/png: {}, "image/svg+xml": {}}}
         default: {$ref: "#/components/responses/PageError"}

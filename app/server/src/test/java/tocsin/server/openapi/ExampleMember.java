@@ -160,6 +160,7 @@ final class ExampleMember implements AutoCloseable {
                             .asText();
             case "label" -> "__name__";
             case "assets" -> "tocsin.css";
+            case "manual" -> "search.html";
             default ->
                     throw new AssertionError(
                             "Give `%s` of %s an example, or a case in ExampleMember.valueOf"
