@@ -60,6 +60,7 @@ final class SimMember {
                     opened.complete(started);
                     started.awaitPeers();
                     listening = true;
+                    setup.firstRequest.sendTo(started);
                     started.start(storages, () -> {});
                     return started;
                 });

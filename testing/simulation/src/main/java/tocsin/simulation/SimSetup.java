@@ -20,6 +20,7 @@ import tocsin.rules.RuleFile;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
+import tocsin.server.member.Member;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.rules.RoutedStorages;
@@ -98,6 +99,14 @@ final class SimSetup {
 
     /// Whether a member has the flag `--web.enable-config-api`.
     boolean hasTenants;
+
+    /// What a client does as soon as a member listens, before the member evaluates and notifies.
+    FirstRequest firstRequest = _ -> {};
+
+    /// A request that may block.
+    interface FirstRequest {
+        void sendTo(Member member) throws InterruptedException;
+    }
 
     Duration peerTimeout = ClusterTiming.DEFAULT.peerTimeout();
     Duration lookback = EngineOptions.SERVER.lookback();

@@ -103,6 +103,7 @@ public final class MeshPart {
         withoutGroupKeys = lacking(GROUP_KEYS);
         withoutLabelVariables = lacking(LABEL_VARIABLES);
         withoutRepairRounds = lacking(Mesh.REPAIR_ROUNDS);
+        settled = !expectsPeers();
     }
 
     private PeersLacking lacking(String capability) {
@@ -239,7 +240,8 @@ public final class MeshPart {
                 >= Math.min(peers.size(), ENOUGH_PEERS);
     }
 
-    /// Whether this member has stopped waiting for the state of its peers.
+    /// Whether this member has stopped waiting for the state of its peers. A member without
+    /// configured peers never waits, so it has settled before its first request arrives.
     public boolean isSettled() {
         return settled;
     }

@@ -182,11 +182,10 @@ public final class ProblemsPart {
     private Optional<Problem> configurations() {
         if (!with.mesh().isSettled()) {
             return Optional.of(
-                            Problem.quiet(
-                                    ProblemKind.JOINING,
-                                    "This member is still joining the cluster",
-                                    "If that lasts, check --cluster.peer."))
-                    .filter(_ -> !settings.cluster().peers().isEmpty());
+                    Problem.quiet(
+                            ProblemKind.JOINING,
+                            "This member is still joining the cluster",
+                            "If that lasts, check --cluster.peer."));
         }
         return Optional.of(
                         Problem.quiet(

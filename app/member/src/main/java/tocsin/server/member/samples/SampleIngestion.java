@@ -83,7 +83,7 @@ public final class SampleIngestion implements SampleCoverage {
         receiver = settings.zerosAtStarts() ? plain.withZerosAtStarts() : plain;
         replication = replicate(member, store, mesh, environment);
         replication.ifPresent(each -> mesh.watchPeers(each::wake));
-        if (member.cluster().peers().isEmpty()) {
+        if (mesh.isSettled()) {
             membershipSettled();
         }
         otlp =
