@@ -65,6 +65,8 @@ class ExplainRulesTest {
                         + "  - {name: old, rules: [{alert: Old, expr: up}, {record: 'job:gone',"
                         + " expr: up}]}");
         expect(200, root.post("/-/reload", ""));
+        // A member loads its first rules in the background, and only a loaded rule can be removed.
+        eventually(() -> assertThat(explain(root, "Old").path("rules")).hasSize(1));
         Files.writeString(folder.resolve("rules.yml"), RULES);
         expect(200, root.post("/-/reload", ""));
     }

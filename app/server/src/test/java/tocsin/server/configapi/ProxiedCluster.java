@@ -177,9 +177,6 @@ final class ProxiedCluster implements AutoCloseable {
                 assertThat(cluster.path("peers")).hasSize(mesh.size() == 1 ? 0 : running.size());
             });
         }
-        if (mesh.size() == 1) {
-            eventually(() -> assertThat(as("root").get(Client.GROUPS).statusCode()).isEqualTo(200));
-        }
     }
 
     String url() {

@@ -2,6 +2,8 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Await.eventually;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +17,7 @@ final class OnCallPageTest {
     private static final String FORM = "schedule=beta/b-routes/db&";
 
     @Test
-    void aPersonHandsOverTonightAndNoOtherTeamSeesIt(@TempDir Path folder) throws Exception {
+    void aPersonHandsOverTonightAndNoOtherTeamSeesIt(@TempDir Path folder) throws Throwable {
         try (var member = new TwoTeams(folder)) {
             Files.writeString(
                     folder.resolve("b-routes.yml"),
@@ -41,7 +43,9 @@ final class OnCallPageTest {
             assertThat(page).contains("My shifts", ">on call<", "b-routes/backup", "+7m");
             assertThat(member.user("root").get("/status")).contains("a-routes.yml");
             assertThat(ana.get("/status")).doesNotContain("a-routes.yml");
-            assertThat(ana.get("/rules")).containsPattern("silences/new\\?filter=[^\"]*%22beta%22");
+            eventually(() ->
+                    assertThat(ana.get("/rules"))
+                            .containsPattern("silences/new\\?filter=[^\"]*%22beta%22"));
             String tap =
                     FORM
                             + "add=ben&remove=ana&startsAt=%s&endsAt=%s"
