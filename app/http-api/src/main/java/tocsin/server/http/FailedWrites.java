@@ -1,9 +1,7 @@
 package tocsin.server.http;
 
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -35,13 +33,7 @@ final class FailedWrites extends Handler.Wrapper {
         @Override
         public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
             if (!isCommitted() && HttpStatus.isServerError(getStatus())) {
-                if (getRequest().getConnectionMetaData().getConnection()
-                        instanceof HTTP2Connection shared) {
-                    // The requests in flight on it are completed first.
-                    var _ = shared.getSession().shutdown();
-                } else {
-                    getHeaders().put(HttpHeader.CONNECTION, "close");
-                }
+                Connections.closeAfter(this);
             }
             super.write(last, content, callback);
         }

@@ -2,10 +2,7 @@ package tocsin.server.http.security;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.http.HttpVersion;
-import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -14,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfig.RateLimit;
+import tocsin.server.http.Connections;
 
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +44,7 @@ final class Guard extends Handler.Wrapper {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         if (!acceptsConnection.test(request)) {
-            rejectConnection(request, response, callback);
+            rejectConnection(response, callback);
             return true;
         }
         WebConfig current = config.get();
@@ -71,20 +69,14 @@ final class Guard extends Handler.Wrapper {
     }
 
     /// Closes the connection, so that the client's next handshake meets the current settings.
-    private void rejectConnection(Request request, Response response, Callback callback) {
+    private void rejectConnection(Response response, Callback callback) {
         metrics.rejected("forbidden");
-        ConnectionMetaData connection = request.getConnectionMetaData();
-        Callback then = callback;
-        if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
-            then = Callback.from(callback, connection.getConnection()::close);
-        } else {
-            response.getHeaders().put(HttpHeader.CONNECTION, "close");
-        }
+        Connections.closeAfter(response);
         new Reply.Text(
                         HttpStatus.FORBIDDEN_403,
                         "tls_server_config no longer accepts this connection's certificate, version"
                                 + " or cipher")
-                .send(response, then);
+                .send(response, callback);
     }
 
     private RequestLimiter limiter(RateLimit limit) {

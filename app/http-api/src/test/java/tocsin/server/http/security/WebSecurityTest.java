@@ -12,6 +12,7 @@ import ch.qos.logback.core.read.ListAppender;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.eclipse.jetty.http2.frames.FrameType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +29,9 @@ import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.MetricsPage;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,7 +43,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 
 import javax.net.ssl.SSLContext;
@@ -397,16 +402,41 @@ class WebSecurityTest {
                     folder.resolve("other.crt"), "\n".repeat(100), StandardOpenOption.APPEND);
 
             assertThat(get(client, "https").body()).contains("no longer accepts");
-            // HTTP/2 closes after the response, so further requests may still be refused on it.
-            assertThatThrownBy(
-                            () -> {
-                                for (int i = 0; i < 1_000; i++) {
-                                    assertThat(get(client, "https").body())
-                                            .contains("no longer accepts");
-                                }
-                            })
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> get(client, "https")).isInstanceOf(IOException.class);
         }
+    }
+
+    /// The server would ignore a request that crossed a later GOAWAY, and its client could hang.
+    @Test
+    void http2AnnouncesTheEndOfARejectedConnectionBeforeItsResponse() throws Exception {
+        start(TLS);
+        try (SSLSocket socket = connected("TLSv1.3", "h2")) {
+            socket.setSoTimeout(30_000);
+            var in = new DataInputStream(socket.getInputStream());
+            OutputStream out = socket.getOutputStream();
+            out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            out.write(HexFormat.of().parseHex("000000040000000000")); // empty SETTINGS
+            assertThat(readFrame(in)).isEqualTo(FrameType.SETTINGS);
+
+            write(
+                    TLS.replace(
+                            "}",
+                            ", client_auth_type: RequireAndVerifyClientCert, client_ca_file:"
+                                    + " other.crt}"));
+            out.write(HexFormat.of().parseHex("000006010500000001828784010178")); // GET https://x/
+            var frames = new ArrayList<FrameType>();
+            while (!frames.contains(FrameType.HEADERS)) {
+                frames.add(readFrame(in));
+            }
+
+            assertThat(frames).contains(FrameType.GO_AWAY);
+        }
+    }
+
+    private static FrameType readFrame(DataInputStream in) throws IOException {
+        int lengthAndType = in.readInt();
+        in.skipNBytes(5 + (lengthAndType >>> 8)); // the flags, the stream and the payload
+        return FrameType.from(lengthAndType & 0xff);
     }
 
     @Test
