@@ -6,7 +6,7 @@
   <groupId>example</groupId>
   <artifactId>library-consumer</artifactId>
   <version>1</version>
-  <description>A project written against Tocsin 0.1.0. LibraryConsumerIT sets tocsin.version and builds it.</description>
+  <description>LibraryConsumerIT adds the dependency and the program that the manual shows.</description>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -14,7 +14,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId><version>${tocsin.version}</version></dependency>
+    <!-- DEPENDENCY -->
   </dependencies>
 
   <!-- The versions that Tocsin's build uses, which saves downloads. -->
@@ -28,7 +28,7 @@
         <version>3.5.0</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
-          <arguments><argument>-classpath</argument><classpath/><argument>example.RuleCheck</argument></arguments>
+          <arguments><argument>-classpath</argument><classpath/><argument>Example</argument></arguments>
         </configuration>
       </plugin>
     </plugins>

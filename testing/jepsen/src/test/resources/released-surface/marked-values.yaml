@@ -110,6 +110,7 @@ fullnameOverride: m77084
 fullnameConfirmed: true
 ---
 corsOrigin: m77085
+prometheusUrls: [http://m77087]
 backup.enabled: true
 backup.podAnnotations: {note: m77086}
 ---

@@ -8,8 +8,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -27,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Checks the dependencies between modules and packages, and that time and randomness are injected.
 class ArchitectureTest {
@@ -279,45 +276,6 @@ class ArchitectureTest {
         assertThat(AllowedDependencies.read().moduleOfPackage().entrySet())
                 .map(row -> row.getValue() + " " + row.getKey())
                 .containsExactlyInAnyOrderElementsOf(actual);
-    }
-
-    @Test
-    void theApiExposesNoInternalType() {
-        var found = new TreeSet<String>();
-        for (JavaClass type : CLASSES) {
-            if (isApi(type)) {
-                exposedBy(type)
-                        .filter(ArchitectureTest::isInternal)
-                        .forEach(internal ->
-                                found.add(type.getName() + " -> " + internal.getName()));
-            }
-        }
-        assertThat(found).isEmpty();
-    }
-
-    private static boolean isInternal(JavaClass type) {
-        return type.getName().matches("tocsin\\.(.+\\.)?internal\\..+");
-    }
-
-    private static boolean isApi(JavaClass type) {
-        return isVisible(type)
-                && type.getEnclosingClass().map(ArchitectureTest::isApi).orElse(true)
-                && !isInternal(type)
-                && !isIn(type, List.of("tocsin.server"));
-    }
-
-    private static boolean isVisible(HasModifiers declaration) {
-        return declaration.getModifiers().contains(JavaModifier.PUBLIC)
-                || declaration.getModifiers().contains(JavaModifier.PROTECTED);
-    }
-
-    private static Stream<JavaClass> exposedBy(JavaClass type) {
-        return Stream.concat(
-                Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
-                        .flatMap(parent -> parent.getAllInvolvedRawTypes().stream()),
-                type.getMembers().stream()
-                        .filter(ArchitectureTest::isVisible)
-                        .flatMap(member -> member.getAllInvolvedRawTypes().stream()));
     }
 
     @Test

@@ -172,6 +172,8 @@ receivers:
   msteamsv2_configs:
   - webhook_url: http://RECEIVER/msteamsv2/plain
   - {webhook_url: http://RECEIVER/msteamsv2/full, title: 'title {{ .Status }}', text: text}
+  googlechat_configs:
+  - {webhook_url: http://RECEIVER/googlechat/full, title: 'title {{ .Status }}', message: '<b>{{ .CommonLabels.job }}</b>'}
   incidentio_configs:
   - {url: http://RECEIVER/incidentio/plain, alert_source_token: token}
   - {url: http://RECEIVER/incidentio/full, alert_source_token: token, metadata: {job: '{{ .CommonLabels.job }}'}}

@@ -11,6 +11,7 @@ receivers:
   - name: all
     discord_configs: [{webhook_url: http://localhost}]
     email_configs: [{to: a@example.org, from: b@example.org, smarthost: "localhost:25", threading: {}}]
+    googlechat_configs: [{webhook_url: http://localhost, send_resolved_when_muted: true}]
     incidentio_configs: [{url: http://localhost, alert_source_token: a}]
     jira_configs: [{api_url: http://localhost, project: a, issue_type: a, summary: {}, description: {}}]
     mattermost_configs: [{webhook_url: http://localhost}]

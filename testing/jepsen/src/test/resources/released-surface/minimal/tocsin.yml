@@ -19,6 +19,7 @@ mustache: [{receiver: a, integration: slack, fields: {text: a}}]
 problems:
   # Every name that it accepts, which guards the names of these alerts.
   disable:
+    - TocsinAlertsRefused
     - TocsinAlertsUnrouted
     - TocsinClockSkewed
     - TocsinConfigInvalid
@@ -29,6 +30,7 @@ problems:
     - TocsinPagingFailed
     - TocsinPeerLost
     - TocsinReceiverFailing
+    - TocsinReloadRefused
     - TocsinRuleFailing
     - TocsinRulesRemoved
     - TocsinSamplesStopped

@@ -22,13 +22,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// Uses, during a rolling upgrade of two members, what members share since 0.2.0: samples,
-/// elections of HA replicas, recurring silences, notebooks and the history. Since 0.3.0 they also
-/// share stored rule groups.
+/// Uses, during a rolling upgrade of two members, what they share beside alerts and silences:
+/// samples, elections of HA replicas, recurring silences, notebooks, the history and stored rule
+/// groups.
 final class AddedFeatures {
     /// The timeout keeps a slow test from causing a failover.
-    private static final List<String> FLAGS =
-            List.of("--ha-tracker.replica-label=replica", "--ha-tracker.failover-timeout=1h");
+    static final List<String> FLAGS =
+            List.of(
+                    "--ha-tracker.replica-label=replica",
+                    "--ha-tracker.failover-timeout=1h",
+                    "--web.enable-config-api");
 
     private static final String RECURRING = "/api/tocsin/v1/recurring-silences";
 
@@ -38,24 +41,14 @@ final class AddedFeatures {
     private static final int VERSION_OVERHEAD = 512;
 
     private final Duration timeout;
-    private final boolean storesRules;
 
     /// Each is the name of a series, an HA pair, a recurring silence, a notebook and a rule.
     private final List<String> names = new ArrayList<>();
 
     private int missedSamples;
 
-    AddedFeatures(Duration timeout, boolean storesRules) {
+    AddedFeatures(Duration timeout) {
         this.timeout = timeout;
-        this.storesRules = storesRules;
-    }
-
-    List<String> flags() {
-        var flags = new ArrayList<>(FLAGS);
-        if (storesRules) {
-            flags.add("--web.enable-config-api");
-        }
-        return flags;
     }
 
     /// Writes to each member, and waits until both have everything.
@@ -69,9 +62,7 @@ final class AddedFeatures {
             elect(name, member, cluster.member(1 - i));
             saveRecurringSilence(member, name);
             saveNotebook(member, name);
-            if (storesRules) {
-                storeRule(member, name);
-            }
+            storeRule(member, name);
             names.add(name);
         }
         for (Member member : cluster.members()) {
@@ -102,25 +93,21 @@ final class AddedFeatures {
         assertThat(get(member, RECURRING).findValuesAsText("name"))
                 .containsExactlyInAnyOrderElementsOf(names);
         assertThat(Http.get(member.uri("/notebooks")).required().body()).contains(names);
-        if (storesRules) {
-            // The API refuses until the member has its peer's state, but the metric does not wait.
-            assertThat(
-                            metrics(member).stream()
-                                    .filter(line -> line.startsWith("tocsin_stored_config_bytes"))
-                                    .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
-                                    .sum())
-                    .isEqualTo(
-                            names.stream()
-                                    .mapToInt(name -> group(name).length() + VERSION_OVERHEAD)
-                                    .sum());
-        }
+        // The API refuses until the member has its peer's state, but the metric does not wait.
+        assertThat(
+                        metrics(member).stream()
+                                .filter(line -> line.startsWith("tocsin_stored_config_bytes"))
+                                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
+                                .sum())
+                .isEqualTo(
+                        names.stream()
+                                .mapToInt(name -> group(name).length() + VERSION_OVERHEAD)
+                                .sum());
     }
 
     private void assertVersions(Member member) {
-        if (storesRules) {
-            assertThat(get(member, VERSIONS).findValuesAsText("text"))
-                    .isEqualTo(names.reversed().stream().map(AddedFeatures::group).toList());
-        }
+        assertThat(get(member, VERSIONS).findValuesAsText("text"))
+                .isEqualTo(names.reversed().stream().map(AddedFeatures::group).toList());
     }
 
     /// Replaces one group, so that both releases write versions of the same document.

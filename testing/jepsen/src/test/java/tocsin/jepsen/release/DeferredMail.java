@@ -11,12 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Keeps mail deferred for one of its two recipients while a member changes its version. Members
-/// share such mail since 0.5.0.
+/// Keeps mail deferred for one of its two recipients while a member changes its version.
 final class DeferredMail implements AutoCloseable {
     static final String ROUTE = "{matchers: [alertname=~Mailed.*], receiver: mail}";
 
-    /// A section of `tocsin.yml` for releases from 0.6.0 on.
+    /// A section of `tocsin.yml` that turns the layout on.
     static final String LAYOUT = "messages: {layout: tocsin}\n";
 
     private static final String ACCEPTED = "accepted@example.org";

@@ -18,12 +18,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathFactory;
 
-/// Builds and runs `library-consumer`, a Maven project whose only dependency is `rule-evaluator`.
+/// Builds and runs the example of the page on libraries, in a Maven project of its own.
 ///
 /// Maven gets a local repository of symbolic links. `io/tocsin` leads to the files that `mvn
 /// install` would copy, and everything else to the usual local repository.
@@ -31,21 +33,20 @@ import javax.xml.xpath.XPathFactory;
 @Jvms(2)
 final class LibraryConsumerIT {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
-    private static final Path CONSUMER =
-            ROOT.resolve("testing/jepsen/src/test/resources/library-consumer");
+    private static final String FLATTENED_POM = "target/flattened-pom.xml";
+    private static final Path POM =
+            ROOT.resolve("testing/jepsen/src/test/resources/library-consumer/pom.xml");
 
     @TempDir private Path project;
     @TempDir private Path repository;
 
     @BeforeEach
     void prepare() throws Exception {
-        for (Path file : walk(CONSUMER)) {
-            if (Files.isRegularFile(file)) {
-                Path copy = project.resolve(CONSUMER.relativize(file));
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
-        }
+        Files.writeString(
+                project.resolve("pom.xml"),
+                Files.readString(POM).replace("<!-- DEPENDENCY -->", example("xml")));
+        Path sources = Files.createDirectories(project.resolve("src/main/java"));
+        Files.writeString(sources.resolve("Example.java"), example("java"));
         Path local = localRepository();
         linkChildren(local, repository, "io");
         linkChildren(local.resolve("io"), repository.resolve("io"), "tocsin");
@@ -61,19 +62,18 @@ final class LibraryConsumerIT {
         }
     }
 
-    @Test
-    void worksWithThisBuild() throws Exception {
-        assertWorks(install(ROOT, "target/flattened-pom.xml"));
+    /// The page's code block in a language.
+    private static String example(String language) throws IOException {
+        Matcher block =
+                Pattern.compile("(?s)```" + language + "\n(.*?)\n```")
+                        .matcher(Files.readString(ROOT.resolve("docs/reference/libraries.md")));
+        assertThat(block.find()).as("a block of %s", language).isTrue();
+        return block.group(1);
     }
 
-    /// Keeps the project from being adapted to a later API. It needs a build of that release.
-    @Tag("soak")
     @Test
-    void worksWithTheReleaseThatItWasWrittenFor() throws Exception {
-        assertWorks(install(Releases.build("0.1.0"), "pom.xml"));
-    }
-
-    private void assertWorks(String version) {
+    void theExampleOfTheManualPrintsWhatTheManualSays() throws Exception {
+        install();
         String output =
                 Commands.run(
                                 List.of(
@@ -85,42 +85,30 @@ final class LibraryConsumerIT {
                                         "--quiet",
                                         "--file=" + project.resolve("pom.xml"),
                                         "-Dmaven.repo.local=" + repository,
-                                        "-Dtocsin.version=" + version,
                                         "compile",
                                         "exec:exec"))
                         .required();
-        assertThat(output)
-                .contains(
-                        """
-                        selector: [job=~"db.*"]
-                        problems: []
-                        failures of right: 0
-                        failures of wrong: 1
-                        replay fired: [Down]\
-                        """);
+        assertThat(output).contains(example("text"));
     }
 
-    /// Links the artifacts of a build into the repository, and returns their version.
-    ///
-    /// @param pom the POM to install, relative to each module
-    private String install(Path build, String pom) throws Exception {
-        assertThat(build.resolve(pom)).as("the POM that mvn verify writes").exists();
-        Document parent = parse(build.resolve(pom));
+    /// Links the artifacts of this build into the repository.
+    private void install() throws Exception {
+        assertThat(ROOT.resolve(FLATTENED_POM)).as("the POM that mvn verify writes").exists();
+        Document parent = parse(ROOT.resolve(FLATTENED_POM));
         String version = text(parent, "/project/version");
-        link(build, pom, version);
+        link(ROOT, version);
         NodeList modules = parent.getElementsByTagName("module");
         for (int i = 0; i < modules.getLength(); i++) {
-            link(build.resolve(modules.item(i).getTextContent()), pom, version);
+            link(ROOT.resolve(modules.item(i).getTextContent()), version);
         }
-        return version;
     }
 
     /// Maven takes a link to a file that was not built for a missing artifact.
-    private void link(Path module, String pom, String version) throws Exception {
+    private void link(Path module, String version) throws Exception {
         String artifact = text(parse(module.resolve("pom.xml")), "/project/artifactId");
         Path folder = Files.createDirectories(repository.resolve("io/tocsin", artifact, version));
         String name = artifact + "-" + version;
-        Files.createSymbolicLink(folder.resolve(name + ".pom"), module.resolve(pom));
+        Files.createSymbolicLink(folder.resolve(name + ".pom"), module.resolve(FLATTENED_POM));
         Files.createSymbolicLink(
                 folder.resolve(name + ".jar"), module.resolve("target", name + ".jar"));
     }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Uses, during a rolling upgrade of two members, what members share since 0.4.0: overrides,
+/// Uses, during a rolling upgrade of two members, what they share for on-call: overrides,
 /// heartbeats, and the escalation of a rule's alert that fires throughout. Each override puts one
 /// more person on call, who is paged at once, so the escalation advances without a wait.
 final class OnCallFeatures {

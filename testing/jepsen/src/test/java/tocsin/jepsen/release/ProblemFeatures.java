@@ -11,9 +11,8 @@ import tocsin.jepsen.process.Waiting;
 
 import java.time.Duration;
 
-/// Checks, with the list of problems that members have since 0.6.0, that a rolling upgrade of a
-/// healthy cluster raises no built-in alert. Most would fire only after minutes, so a problem that
-/// stays pending fails too.
+/// Checks that a rolling upgrade of a healthy cluster raises no built-in alert. Most would fire
+/// only after minutes, so a problem that stays pending fails too.
 record ProblemFeatures(Duration timeout) {
     /// [OnCallFeatures] defines the receiver.
     static final String SETTINGS = "problems: {last_resort: lead}\n";

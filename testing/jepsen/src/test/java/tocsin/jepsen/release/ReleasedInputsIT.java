@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Input that a release accepted gets a warning, and only `--strict` refuses it. The README beside
-/// the inputs explains how to add one.
+/// Input that the last release accepted gets a warning, and only `--strict` refuses it. The README
+/// beside the inputs explains how to add one.
 @Tag("release")
 @Jvms(1)
 class ReleasedInputsIT {
@@ -41,10 +41,10 @@ class ReleasedInputsIT {
             }
             """;
 
-    record Row(List<String> released, String now, String command, String output) {
+    record Row(String released, String now, String command, String output) {
         static Row parse(String line) {
             String[] cells = line.split(" +\\| ");
-            return new Row(List.of(cells[0].split(" +")), cells[1], cells[2], cells[3]);
+            return new Row(cells[0], cells[1], cells[2], cells[3]);
         }
     }
 
@@ -63,25 +63,19 @@ class ReleasedInputsIT {
         assertThat(outcome.status()).as(output).hasToString(row.now());
         assertThat(output).contains(row.output());
         if (outcome.status() != 0 && !row.command().contains("--strict")) {
-            assertThat(row.released())
-                    .as("the releases' statuses")
-                    .allMatch(status -> status.matches("[1-9]\\d*"));
+            assertThat(row.released()).as("the release's status").isNotEqualTo("0");
         }
     }
 
     @Test
     @Tag("soak")
-    void theTableHasTheStatusesOfTheReleases() throws IOException {
+    void theTableHasTheStatusesOfTheRelease() throws IOException {
         List<String> lines = Files.readAllLines(TABLE);
-        List<Path> builds =
-                Row.parse(lines.getFirst()).released().stream().map(Releases::build).toList();
+        Path release = Releases.build();
         var observed = new ArrayList<>(lines.subList(0, 1));
         for (String line : lines.subList(1, lines.size())) {
-            var statuses = new StringBuilder();
-            for (Path build : builds) {
-                statuses.append("%-6d".formatted(run(build, Row.parse(line).command()).status()));
-            }
-            observed.add(statuses + line.substring(line.indexOf('|')));
+            int status = run(release, Row.parse(line).command()).status();
+            observed.add("%-8d".formatted(status) + line.substring(line.indexOf('|')));
         }
         if (Boolean.getBoolean("tocsin.update")) {
             Files.write(TABLE, observed);

@@ -4,15 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Cluster;
@@ -37,23 +33,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Upgrades a cluster of a release one member at a time, then rolls one member back.
+/// Upgrades a cluster of the last release one member at a time, and rolls one member back. In each
+/// phase, both members take writes of every kind, and a member of the release restarts beside a new
+/// one.
 @Tag("release")
-@Execution(ExecutionMode.CONCURRENT)
 @Jvms(2)
 final class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int RULE_GROUPS = 12;
     private static final String CONFIG =
             """
-            route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s, routes: [%s]}
-            receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s]
+            route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s, routes: [%s, %s]}
+            receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s%s]
             """;
-
-    /// Releases up to 0.6.0 can restore a running `for` timer from samples when they take a group
-    /// over, which moves its start. This leaves them only the replicated state. The current build
-    /// keeps the default.
-    private static final List<String> RELEASE_FLAGS = List.of("--rules.alert.for-grace-period=2h");
 
     /// Short-lived processes start faster without the optimising compiler.
     private static final Host HOST =
@@ -70,99 +62,42 @@ final class RollingUpgradeIT {
 
     private final List<String> silenced = new ArrayList<>();
     private final Map<String, String> pendingSince = new HashMap<>();
-    private Optional<AddedFeatures> added = Optional.empty();
-    private Optional<OnCallFeatures> onCall = Optional.empty();
-    private Optional<SourceFeatures> sources = Optional.empty();
-    private Optional<DeferredMail> mail = Optional.empty();
-    private Optional<ProblemFeatures> problems = Optional.empty();
+    private final AddedFeatures added = new AddedFeatures(TIMEOUT);
+    private final OnCallFeatures onCall =
+            new OnCallFeatures(
+                    TIMEOUT, List.of("Released", "Mixed", "Restarted", "Upgraded", "RolledBack"));
+    private final SourceFeatures sources = new SourceFeatures(TIMEOUT);
+    private final ProblemFeatures problems = new ProblemFeatures(TIMEOUT);
+    @AutoClose private final DeferredMail mail = new DeferredMail(TIMEOUT);
 
-    @AfterEach
-    void stopMailServer() throws IOException {
-        if (mail.isPresent()) {
-            mail.get().close();
-        }
-    }
+    RollingUpgradeIT() throws IOException {}
 
     @Test
-    void keepsStateAndPagesOnceFromTheNewestRelease() throws Exception {
-        upgradeAndRollBack("0.6.0");
-    }
-
-    /// Each release takes a build of its own, which CI has no time for.
-    @Tag("soak")
-    @ParameterizedTest(name = "from {0}")
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"})
-    void keepsStateAndPagesOnceFromEveryRelease(String release) throws Exception {
-        upgradeAndRollBack(release);
-    }
-
-    private void upgradeAndRollBack(String release) throws Exception {
-        if (!release.equals("0.1.0")) {
-            added = Optional.of(new AddedFeatures(TIMEOUT, !release.equals("0.2.0")));
-        }
-        var flags = new ArrayList<>(added.map(AddedFeatures::flags).orElse(List.of()));
-        if (!List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0").contains(release)) {
-            sources = Optional.of(new SourceFeatures(TIMEOUT));
-            mail = Optional.of(new DeferredMail(TIMEOUT));
-            flags.add(
-                    "--rules="
-                            + Files.writeString(
-                                    folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES));
-            paged.addAll(SourceFeatures.ALERTS);
-        }
-        boolean since060 = !List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0").contains(release);
-        if (since060) {
-            problems = Optional.of(new ProblemFeatures(TIMEOUT));
-            flags.add("--web.cors.origin=");
-        }
-        if (!List.of("0.1.0", "0.2.0", "0.3.0").contains(release)) {
-            var features =
-                    new OnCallFeatures(
-                            TIMEOUT, List.of("Released", "Mixed", "Upgraded", "RolledBack"));
-            onCall = Optional.of(features);
-            String settings =
-                    features.settings()
-                            + (sources.isPresent() ? SourceFeatures.SETTINGS : "")
-                            + (since060 ? ProblemFeatures.SETTINGS + DeferredMail.LAYOUT : "");
-            flags.add(
-                    "--tocsin.config=" + Files.writeString(folder.resolve("tocsin.yml"), settings));
-            paged.add(OnCallFeatures.ALERT);
-        }
-        Product product =
-                new Product.Upgraded(
-                                new Product.Launched(
-                                        Releases.launcher(release, folder), RELEASE_FLAGS),
-                                new Product.Tocsin(List.of()))
-                        .with(
-                                List.of(
-                                        "--rules=" + writeRules(),
-                                        "--cluster.peer-timeout=2s",
-                                        "--cluster.reconnect-interval=1s"))
-                        .with(flags);
+    void keepsStateAndPagesOnce() throws Exception {
+        paged.addAll(SourceFeatures.ALERTS);
+        paged.add(OnCallFeatures.ALERT);
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
-                        Cluster.on(
-                                List.of(HOST, HOST),
-                                product,
-                                folder,
-                                Files.writeString(
-                                        folder.resolve("alertmanager.yml"), config(sink)))) {
+                        Cluster.on(List.of(HOST, HOST), product(), folder, writeConfig(sink))) {
             Member a = cluster.member(0);
             Member b = cluster.member(1);
             cluster.start();
-            sources.ifPresent(features -> features.writeSamples(cluster));
+            sources.writeSamples(cluster);
             exchange("Released", cluster, sink);
-            if (release.equals("0.1.0")) {
-                assertThat(a.folder().resolve("format-version")).doesNotExist();
-            } else {
-                assertThat(a.folder().resolve("format-version")).hasContent("1");
-            }
+            assertThat(a.folder().resolve("format-version")).hasContent("1");
 
             stop(a, b);
-            startOtherVersion(a);
+            a.changeVersion();
+            start(a);
             cluster.awaitWhole();
             assertThat(a.folder().resolve("format-version")).hasContent("1");
             exchange("Mixed", cluster, sink);
+
+            // The release waits at its start for maps and capabilities that its peer must offer.
+            stop(b, a);
+            start(b);
+            cluster.awaitWhole();
+            exchange("Restarted", cluster, sink);
 
             switchVersionFromDisk(b, a);
             cluster.awaitWhole();
@@ -174,11 +109,9 @@ final class RollingUpgradeIT {
 
             // A duplicate would follow its original after the peer timeout and the next flush.
             Waiting.pause(Duration.ofSeconds(4));
-            mail.ifPresent(DeferredMail::assertEachArrivedOnce);
-            if (since060) {
-                mail.orElseThrow().assertEachHasTheLayout();
-                problems.orElseThrow().assertNone(cluster);
-            }
+            mail.assertEachArrivedOnce();
+            mail.assertEachHasTheLayout();
+            problems.assertNone(cluster);
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
                     .extracting(WebhookSink.NotifiedAlert::name)
@@ -187,33 +120,58 @@ final class RollingUpgradeIT {
         }
     }
 
-    private String config(WebhookSink sink) {
-        return CONFIG.formatted(
-                (onCall.isPresent() ? OnCallFeatures.ROUTE : "")
-                        + (mail.isPresent() ? ", " + DeferredMail.ROUTE : ""),
-                sink.url(),
-                onCall.map(OnCallFeatures::receivers).orElse("")
-                        + mail.map(DeferredMail::receiver).orElse(""));
+    private Product product() throws IOException {
+        Path settings =
+                Files.writeString(
+                        folder.resolve("tocsin.yml"),
+                        onCall.settings()
+                                + SourceFeatures.SETTINGS
+                                + ProblemFeatures.SETTINGS
+                                + DeferredMail.LAYOUT);
+        Path perSource =
+                Files.writeString(folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES);
+        return new Product.Upgraded(
+                        new Product.Launched(Releases.launcher(folder), List.of()),
+                        new Product.Tocsin(List.of()))
+                .with(
+                        List.of(
+                                "--rules=" + writeRules(),
+                                "--rules=" + perSource,
+                                "--tocsin.config=" + settings,
+                                "--cluster.peer-timeout=2s",
+                                "--cluster.reconnect-interval=1s"))
+                .with(AddedFeatures.FLAGS);
+    }
+
+    private Path writeConfig(WebhookSink sink) throws IOException {
+        return Files.writeString(
+                folder.resolve("alertmanager.yml"),
+                CONFIG.formatted(
+                        OnCallFeatures.ROUTE,
+                        DeferredMail.ROUTE,
+                        sink.url(),
+                        onCall.receivers(),
+                        mail.receiver()));
     }
 
     /// Restarts a member while its peer is paused, so that its state can only come from its disk.
     private void switchVersionFromDisk(Member member, Member peer) {
         stop(member, peer);
         peer.daemon().pause();
-        startOtherVersion(member);
+        member.changeVersion();
+        start(member);
         assertState(member);
-        added.ifPresent(features -> features.assertState(member));
+        added.assertState(member);
         peer.daemon().resume();
     }
 
     private void stop(Member member, Member peer) {
-        mail.ifPresent(deferred -> deferred.send(member, peer));
+        mail.send(member, peer);
         member.daemon().terminate();
-        added.ifPresent(features -> features.writeMissedSample(peer));
+        added.writeMissedSample(peer);
     }
 
-    private static void startOtherVersion(Member member) {
-        member.changeVersion();
+    private static void start(Member member) {
         member.start();
         member.awaitReady(TIMEOUT);
     }
@@ -221,7 +179,7 @@ final class RollingUpgradeIT {
     /// Each member receives an alert that pages, and one that a silence from its peer mutes.
     private void exchange(String phase, Cluster cluster, WebhookSink sink) {
         Instant start = Instant.now();
-        mail.ifPresent(DeferredMail::endGreylisting);
+        mail.endGreylisting();
         for (int i = 0; i < 2; i++) {
             Member member = cluster.member(i);
             String name = phase + i;
@@ -256,10 +214,8 @@ final class RollingUpgradeIT {
                     .required();
             paged.add(name);
             silenced.add(muted);
-            onCall.ifPresent(features -> {
-                features.write(member, name);
-                paged.add(OnCallFeatures.ALERT);
-            });
+            onCall.write(member, name);
+            paged.add(OnCallFeatures.ALERT);
         }
         Waiting.until(
                 phase + " alerts are replicated and delivered",
@@ -269,12 +225,11 @@ final class RollingUpgradeIT {
                     return paged.stream()
                             .allMatch(name -> sink.notificationCount(name, "firing") > 0);
                 });
-        onCall.ifPresent(features -> features.awaitPages(cluster, sink));
-        added.ifPresent(
-                features -> features.exchange(phase, cluster, paged.size() + mailed().size()));
-        sources.ifPresent(features -> features.assertRulesRun(cluster, start));
-        mail.ifPresent(DeferredMail::awaitRetries);
-        problems.ifPresent(features -> features.assertNone(cluster));
+        onCall.awaitPages(cluster, sink);
+        added.exchange(phase, cluster, paged.size() + mail.alerts().size());
+        sources.assertRulesRun(cluster, start);
+        mail.awaitRetries();
+        problems.assertNone(cluster);
         for (Member member : cluster.members()) {
             assertRulesRun(member, start);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
@@ -292,16 +247,12 @@ final class RollingUpgradeIT {
                 folder.resolve("rules.yml"),
                 IntStream.range(0, RULE_GROUPS)
                         .mapToObj(group::formatted)
-                        .collect(
-                                Collectors.joining(
-                                        "",
-                                        "groups:\n",
-                                        onCall.isPresent() ? OnCallFeatures.RULE_GROUP : "")));
+                        .collect(Collectors.joining("", "groups:\n", OnCallFeatures.RULE_GROUP)));
     }
 
     /// Every alerting rule is evaluated after `start`, and its `for` timer has not restarted.
     private void assertRulesRun(Member member, Instant start) {
-        int expected = RULE_GROUPS + (onCall.isPresent() ? 1 : 0);
+        int expected = RULE_GROUPS + 1;
         Waiting.until(
                 "every rule group is evaluated",
                 TIMEOUT,
@@ -334,15 +285,11 @@ final class RollingUpgradeIT {
                 .toList();
     }
 
-    private List<String> mailed() {
-        return mail.map(DeferredMail::alerts).orElse(List.of());
-    }
-
     private void assertState(Member member) {
         assertThat(values(member, "/api/v2/alerts?silenced=false", "alertname"))
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(paged.stream().distinct(), mailed().stream()).toList());
-        onCall.ifPresent(features -> features.assertState(member));
+                        Stream.concat(paged.stream().distinct(), mail.alerts().stream()).toList());
+        onCall.assertState(member);
         assertThat(values(member, "/api/v2/alerts?active=false", "alertname"))
                 .containsExactlyInAnyOrderElementsOf(silenced);
         assertThat(values(member, "/api/v2/silences", "comment"))

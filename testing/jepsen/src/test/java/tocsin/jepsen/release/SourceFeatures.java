@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Runs a `per_source` group during a rolling upgrade of two members, with the keys of 0.5.0. Two
-/// sources each have a pending and a firing alert throughout, and a third source is excluded.
+/// Runs a `per_source` group during a rolling upgrade of two members. Two sources each have a
+/// pending and a firing alert throughout, and a third source is excluded.
 final class SourceFeatures {
     static final String FILE = "sites.yml";
     static final List<String> ALERTS = List.of("FiringWeb", "FiringDatabase");

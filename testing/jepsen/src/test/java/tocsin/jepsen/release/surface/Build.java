@@ -19,13 +19,10 @@ record Build(Path root, String classPath) {
                 Path.of(System.getProperty("tocsin.root")), System.getProperty("java.class.path"));
     }
 
-    /// A packaged checkout, whose server module is at its top or under `app/`. Only the test
-    /// classes come from the current build.
+    /// A packaged checkout. Only the test classes come from the current build.
     static Build packaged(Path root) throws IOException {
         var tests = Build.class.getProtectionDomain().getCodeSource().getLocation();
-        Path server =
-                root.resolve(
-                        Files.exists(root.resolve("app/server/pom.xml")) ? "app/server" : "server");
+        Path server = root.resolve("app/server");
         return new Build(
                 root,
                 String.join(

@@ -28,6 +28,7 @@ final class HttpScenario {
 
     void run() {
         member.set("now", now);
+        member.set("file", "index.html");
         member.set("earlier", now.minusSeconds(60));
         member.set("later", now.plusSeconds(600));
         ingest();
@@ -472,6 +473,8 @@ final class HttpScenario {
                 "/silences/selection?filter=alertname=Delivered",
                 "/api/docs",
                 "/runbooks",
+                "/manual",
+                "/manual/{file}",
                 "/assets/tocsin.css",
                 "/metrics",
                 "/-/healthy",

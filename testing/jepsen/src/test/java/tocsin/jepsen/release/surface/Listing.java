@@ -45,14 +45,6 @@ final class Listing {
         other.sections.forEach((section, entries) -> entries.forEach(entry -> add(section, entry)));
     }
 
-    /// A copy in whose entries one text is replaced.
-    Listing replacing(String old, String corrected) {
-        var copy = new Listing();
-        sections.forEach((section, entries) ->
-                entries.forEach(entry -> copy.add(section, entry.replace(old, corrected))));
-        return copy;
-    }
-
     /// A copy with some of the sections.
     Listing only(Predicate<String> isKept) {
         var copy = new Listing();

@@ -4,14 +4,12 @@ import picocli.CommandLine;
 
 import tocsin.server.Main;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Lists everything that needs no running member, into its working directory. Runs on the class
 /// path of the observed build.
@@ -22,14 +20,6 @@ final class OfflineProbe {
 
     /// Takes the directory of the listings, and whether a release is being recorded.
     public static void main(String[] arguments) throws Exception {
-        List<Path> classPath =
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .map(Path::of)
-                        .toList();
-        var types = JavaSurface.of(classPath, OfflineProbe.class.getClassLoader());
-        types.api().write(Path.of("java-api.txt"));
-        types.abstractMethods().write(Path.of("java-abstract-methods.txt"));
-        types.shapes().write(Path.of("java-shapes.txt"));
         ConfigSurface.observe().write(Path.of("config-keys.txt"));
         CommandSurface.observe().write(Path.of("commands.txt"));
         Path listings = Path.of(arguments[0]);

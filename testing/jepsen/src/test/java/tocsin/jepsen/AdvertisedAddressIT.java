@@ -1,4 +1,4 @@
-package tocsin.jepsen.release;
+package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,11 +77,11 @@ final class AdvertisedAddressIT {
 
     @Test
     void membersFormAClusterAndReportOneThatAdvertisesTheBridge() {
-        ALL.forEach(member -> start(member, Launcher.command()));
+        ALL.forEach(member -> start(member));
         shareASilence(0);
         ALL.forEach(this::awaitHealthy);
 
-        start(2, Launcher.command(), "--cluster.advertise-address=" + BRIDGE + ":9094");
+        start(2, "--cluster.advertise-address=" + BRIDGE + ":9094");
         Waiting.until(
                 "both sides name the cause",
                 TIMEOUT,
@@ -102,23 +102,21 @@ final class AdvertisedAddressIT {
         assertThat(folder.resolve("0.log")).content().containsOnlyOnce("reason=leads_to_self");
     }
 
-    /// The release advertises the newest interface, which here is a second, working network.
+    /// The members begin on a second, working network.
     @Test
-    @Tag("release")
-    void aRollingUpgradeChangesEachMembersAddress() throws IOException {
-        List<String> release = Launcher.command(Releases.launcher("0.5.0", folder));
+    void aRollingRestartChangesEachMembersAddress() {
         for (int member : ALL) {
             ip(member, "link add eth1 index 1000000 up type veth peer name switch");
             ip(member, "link set switch up");
             ip(member, "address add 192.168.77." + (member + 1) + "/32 dev eth1");
             ip(member, "route add 192.168.77.0/24 dev eth0");
-            start(member, release);
+            start(member, "--cluster.advertise-address=192.168.77." + (member + 1) + ":9094");
         }
         shareASilence(0);
         assertThat(addresses(0)).containsExactly("192.168.77.2:9094", "192.168.77.3:9094");
 
         for (int member : ALL) {
-            start(member, Launcher.command());
+            start(member);
             shareASilence(member);
             int next = (member + 1) % ALL.size();
             shareASilence(next);
@@ -128,8 +126,8 @@ final class AdvertisedAddressIT {
     }
 
     /// Starts or restarts a member.
-    private void start(int member, List<String> launcher, String... flags) {
-        var line = new ArrayList<>(launcher);
+    private void start(int member, String... flags) {
+        var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + folder.resolve("alertmanager.yml"));
         line.add("--storage.path=" + folder.resolve("data-" + member));
         line.add("--cluster.secret-file=" + folder.resolve("secret"));
