@@ -41,7 +41,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_5_0,
         BACKUP_0_5_0,
         DIRECTORY_0_6_0,
-        BACKUP_0_6_0
+        BACKUP_0_6_0,
+        DIRECTORY_0_7_0,
+        BACKUP_0_7_0
     }
 
     /// What they left with [BacklogFixtureGenerator].
@@ -53,7 +55,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
         DIRECTORY_0_5_0,
         BACKUP_0_5_0,
         DIRECTORY_0_6_0,
-        BACKUP_0_6_0
+        BACKUP_0_6_0,
+        DIRECTORY_0_7_0,
+        BACKUP_0_7_0
     }
 
     /// The two forms in which each recording is kept.
@@ -80,6 +84,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_5_0 -> restore("0.5.0-backlog", into);
             case DIRECTORY_0_6_0 -> unzip("data-0.6.0-backlog.zip", into);
             case BACKUP_0_6_0 -> restore("0.6.0-backlog", into);
+            case DIRECTORY_0_7_0 -> unzip("data-0.7.0-backlog.zip", into);
+            case BACKUP_0_7_0 -> restore("0.7.0-backlog", into);
         };
     }
 
@@ -96,6 +102,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
             case BACKUP_0_5_0 -> restore("0.5.0", into);
             case DIRECTORY_0_6_0 -> unzip("data-0.6.0.zip", into);
             case BACKUP_0_6_0 -> restore("0.6.0", into);
+            case DIRECTORY_0_7_0 -> unzip("data-0.7.0.zip", into);
+            case BACKUP_0_7_0 -> restore("0.7.0", into);
         };
     }
 

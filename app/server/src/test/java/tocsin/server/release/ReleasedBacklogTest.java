@@ -61,7 +61,9 @@ final class ReleasedBacklogTest {
                     DIRECTORY_0_5_0,
                     BACKUP_0_5_0,
                     DIRECTORY_0_6_0,
-                    BACKUP_0_6_0 ->
+                    BACKUP_0_6_0,
+                    DIRECTORY_0_7_0,
+                    BACKUP_0_7_0 ->
                     assertLedger();
         }
     }

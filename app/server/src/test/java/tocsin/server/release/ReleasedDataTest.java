@@ -121,6 +121,9 @@ final class ReleasedDataTest {
     /// [ReleasedRecoveryTest] has its entries.
     private static final List<String> MAPS_OF_0_6_0 = List.of("uptime");
 
+    /// [ReleasedVariablesTest] has its entries.
+    private static final List<String> MAPS_OF_0_7_0 = List.of("label-variables");
+
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
     private final Set<String> openedMaps = new HashSet<>();
@@ -171,6 +174,14 @@ final class ReleasedDataTest {
                     Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0).flatMap(List::stream);
             case DIRECTORY_0_6_0, BACKUP_0_6_0 ->
                     Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0, MAPS_OF_0_6_0)
+                            .flatMap(List::stream);
+            case DIRECTORY_0_7_0, BACKUP_0_7_0 ->
+                    Stream.of(
+                                    MAPS_OF_0_3_0,
+                                    MAPS_OF_0_4_0,
+                                    MAPS_OF_0_5_0,
+                                    MAPS_OF_0_6_0,
+                                    MAPS_OF_0_7_0)
                             .flatMap(List::stream);
         };
     }

@@ -121,7 +121,7 @@ final class ReleasedLagTest {
                         lag -> fixture.second(lag.updatedAt()))
                 .containsExactly(
                         tuple(Optional.of(10), 45),
-                        tuple(Optional.empty(), recording.byRelease(110, 111, 110)));
+                        tuple(Optional.empty(), recording.byRelease(110, 111, 110, 110)));
     }
 
     @Test
@@ -137,6 +137,7 @@ final class ReleasedLagTest {
                                 Labels.of("alertname", "SecondSource"),
                                 recording.byRelease(
                                         List.of("0 to 116", "114 to 116"),
+                                        List.of("0 to 116"),
                                         List.of("0 to 116"),
                                         List.of("0 to 116"))));
     }
@@ -164,7 +165,7 @@ final class ReleasedLagTest {
                         ExemptionSchema.Exemption::routes)
                 .containsExactly(
                         tuple(
-                                "20 to " + recording.byRelease(174, 174, 176),
+                                "20 to " + recording.byRelease(174, 174, 176, 174),
                                 List.of("{}/{alertname=\"Exempt\"}/0")));
     }
 

@@ -36,7 +36,7 @@ import java.util.List;
 /// The copy that a release made with `--config.keep-last-valid` starts a member whose files are
 /// invalid.
 @ParameterizedClass
-@ValueSource(strings = {"0.5.0-last-valid", "0.6.0-last-valid"})
+@ValueSource(strings = {"0.5.0-last-valid", "0.6.0-last-valid", "0.7.0-last-valid"})
 final class ReleasedLastValidTest {
     private static final List<String> COPIES =
             List.of("last-valid-config/files.json", "last-valid-config/web.json");

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// A map that is empty in all fixtures of a release is guarded by no test.
 final class ReleasedMapsTest {
@@ -32,6 +33,8 @@ final class ReleasedMapsTest {
                     "-mail",
                     "-sources",
                     "-recovery");
+    private static final List<String> OF_0_7_0 =
+            Stream.concat(OF_0_6_0.stream(), Stream.of("-variables")).toList();
 
     @ParameterizedTest
     @EnumSource
@@ -39,7 +42,7 @@ final class ReleasedMapsTest {
             Recording recording, @TempDir Path folder) throws IOException {
         var released = new TreeSet<String>();
         var filled = new TreeSet<String>();
-        for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0)) {
+        for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0)) {
             Path into = Files.createDirectory(folder.resolve("fixture" + suffix));
             Path state = recording.extract(suffix, into).data().resolve("state");
             // The release has left a directory for each of its maps, even an empty one.
@@ -54,7 +57,7 @@ final class ReleasedMapsTest {
                 }
             }
         }
-        assertThat(released).hasSize(recording.byRelease(39, 40, 41));
+        assertThat(released).hasSize(recording.byRelease(39, 40, 41, 42));
         assertThat(filled).containsExactlyElementsOf(released);
     }
 }

@@ -63,9 +63,9 @@ final class ReleasedOnCallTest {
 
     ReleasedOnCallTest(Recording recording) {
         this.recording = recording;
-        this.configured = recording.byRelease(2, 1, 2);
-        this.firstFlush = recording.byRelease(4, 2, 4);
-        this.pinged = recording.byRelease(11, 8, 11);
+        this.configured = recording.byRelease(2, 1, 2, 1);
+        this.firstFlush = recording.byRelease(4, 2, 4, 2);
+        this.pinged = recording.byRelease(11, 8, 11, 8);
     }
 
     @BeforeParameterizedClassInvocation
@@ -93,11 +93,13 @@ final class ReleasedOnCallTest {
                         recording.byRelease(
                                 "33ef45fa-ff59-4b05-846d-765b36fb25f0",
                                 "5e861e57-7644-4a6f-b8e5-aa04a632ad52",
-                                "18bedcfd-7f55-41b8-ac0a-6f5fdde79fdb"),
+                                "18bedcfd-7f55-41b8-ac0a-6f5fdde79fdb",
+                                "1ff7cf0d-325b-4777-b92f-da835ea48a7f"),
                         recording.byRelease(
                                 "a4bf56b9-8276-4311-9ade-6eabbf9da68c",
                                 "3b1a1db7-1875-4dda-bbbc-92059f6efedd",
-                                "cc6e5eac-e8e6-4eb8-ad22-7e9ad71f50f5"))
+                                "cc6e5eac-e8e6-4eb8-ad22-7e9ad71f50f5",
+                                "74a68805-0733-40cb-8004-d7bb3356a75a"))
                 .extracting(
                         ShiftOverride::add,
                         ShiftOverride::remove,
@@ -110,14 +112,19 @@ final class ReleasedOnCallTest {
     @Test
     void calendarsHaveTheirEventsAndWarnings() throws IOException {
         String skipped =
-                recording.byRelease("20270101T063833Z", "20270102T025237Z", "20270104T073415Z");
+                recording.byRelease(
+                        "20270101T063833Z",
+                        "20270102T025237Z",
+                        "20270104T073415Z",
+                        "20270105T203627Z");
         var content =
                 new CalendarSchema.Content(
                         Instant.parse(
                                 recording.byRelease(
                                         "2028-01-03T00:00:00Z",
                                         "2028-01-04T00:00:00Z",
-                                        "2028-01-06T00:00:00Z")),
+                                        "2028-01-06T00:00:00Z",
+                                        "2028-01-07T00:00:00Z")),
                         List.of(
                                 new CalendarEvent(at(-3600), at(600), "cy", List.of()),
                                 new CalendarEvent(
@@ -139,13 +146,14 @@ final class ReleasedOnCallTest {
                         FetchSchema.Fetch::settings,
                         FetchSchema.Fetch::failure)
                 .containsExactly(
-                        recording.byRelease(3, 2, 3),
-                        recording.byRelease(-799149250, 1330546419, -149212548),
+                        recording.byRelease(3, 2, 3, 2),
+                        recording.byRelease(-799149250, 1330546419, -149212548, 207024796),
                         Optional.empty());
         assertThat(fetches.get("network").failure().orElseThrow())
                 .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
                 .containsExactly(
-                        recording.byRelease(13, 12, 13), "the server responded with status 503");
+                        recording.byRelease(13, 12, 13, 12),
+                        "the server responded with status 503");
     }
 
     @Test
@@ -153,7 +161,7 @@ final class ReleasedOnCallTest {
         assertThat(fixture.entries(new AnnouncedSchema()))
                 .hasSize(4)
                 .extractingByKeys("database", "network", "storage", "bank/vault")
-                .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15, 16))
+                .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15, 16, 15))
                 .flatExtracting(AnnouncedSchema.Entry::people)
                 .containsExactly("ben", "cy", "cy", "eve");
     }
@@ -194,7 +202,7 @@ final class ReleasedOnCallTest {
         assertThat(open.sender()).isEqualTo("fixture");
         assertThat(List.of(open.newestStart(), open.at()))
                 .map(fixture::second)
-                .containsExactly(firstFlush, recording.byRelease(5, 2, 4));
+                .containsExactly(firstFlush, recording.byRelease(5, 2, 4, 2));
         assertThat(open.groups())
                 .containsOnly(
                         entry(
@@ -258,7 +266,7 @@ final class ReleasedOnCallTest {
                             tuple("dee: Network", 600),
                             tuple(
                                     "pager: TocsinOnCallChanged",
-                                    recording.byRelease(604, 603, 604)));
+                                    recording.byRelease(604, 603, 604, 604)));
         }
     }
 
