@@ -28,6 +28,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,11 @@ final class Email implements MessageProvider {
     Email(EmailSettings settings, Network network) {
         this.settings = settings;
         this.network = network;
+    }
+
+    @Override
+    public Optional<String> server() {
+        return Optional.of(settings.server().host().toLowerCase(Locale.ROOT));
     }
 
     @Override

@@ -4,6 +4,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /// Builds and sends the messages of one integration.
 @FunctionalInterface
@@ -29,5 +30,10 @@ public interface Provider {
     /// Whether a later notification can be an edit, with a rate limit of its own.
     default boolean editsMessages() {
         return false;
+    }
+
+    /// The user's own server that it sends through, unless a secret already names that.
+    default Optional<String> server() {
+        return Optional.empty();
     }
 }

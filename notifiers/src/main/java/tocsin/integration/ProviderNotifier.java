@@ -1,6 +1,7 @@
 package tocsin.integration;
 
 import tocsin.http.Redaction;
+import tocsin.http.Secret;
 import tocsin.integration.Degradation.Cause;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
@@ -12,6 +13,7 @@ import tocsin.notify.Notifier;
 import tocsin.notify.internal.SendDetails;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,21 @@ public final class ProviderNotifier implements Notifier {
     @Override
     public boolean resolvesWhenMuted() {
         return resolvesWhenMuted;
+    }
+
+    /// Its secrets, secret addresses and server. Integrations that have one in common break
+    /// together. They can only be compared, and print no secret.
+    public Set<Object> endpoints() {
+        var endpoints = new HashSet<Object>();
+        provider.server().ifPresent(endpoints::add);
+        for (Secret secret : redaction.secrets()) {
+            endpoints.add(
+                    secret.file()
+                            .map(file -> Secret.in(file.toAbsolutePath().normalize()))
+                            .orElse(secret));
+        }
+        endpoints.remove(Secret.of(""));
+        return endpoints;
     }
 
     @Override

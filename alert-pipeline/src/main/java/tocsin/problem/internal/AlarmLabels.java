@@ -41,6 +41,15 @@ public final class AlarmLabels {
         return labels.filter(name -> !name.endsWith("replica") && !name.equals("__replica__"));
     }
 
+    /// Whether what is said of one sender may apply to another, because none of their labels
+    /// differ. What is said of a team's sender applies to no other team's, nor to the server's.
+    public static boolean mayStandFor(Labels known, Labels sender, Optional<String> teamLabel) {
+        if (teamLabel.isPresent() && known.has(teamLabel.get()) && !sender.has(teamLabel.get())) {
+            return false;
+        }
+        return known.filter(sender::has).equals(sender.filter(known::has));
+    }
+
     /// An alarm with a severity. The usual one keeps the value that relabeling has given it.
     public static Labels withSeverity(ProblemKind kind, Labels alarm, String severity) {
         return severity.equals(usualSeverity(kind))
@@ -64,8 +73,8 @@ public final class AlarmLabels {
         return LAST_RESORT.matches(alert) && isAlarm(alert);
     }
 
-    /// Whether the loss of an alert is urgent. A dead man's switch reports a lost `Watchdog`
-    /// itself.
+    /// Whether the loss of an alert may be urgent, whatever the routes say. A dead man's switch
+    /// reports a lost `Watchdog` itself.
     public static boolean isUrgent(Labels alert) {
         return Severity.of(alert).isUrgent() && !WATCHDOG.matches(alert);
     }

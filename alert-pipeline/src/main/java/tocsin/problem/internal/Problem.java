@@ -7,7 +7,6 @@ import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -29,12 +28,8 @@ public record Problem(
         String cause,
         String advice,
         List<Labels> lost) {
-    /// For how long something is reported that may be gone on purpose. Its resolution then arrives
-    /// within an hour.
-    public static final Duration MAYBE_INTENDED = Duration.ofMinutes(45);
-
-    /// Longer than the time between two searches, so that the last version of an alarm is in it.
-    private static final Duration LAST_MINUTES = Duration.ofMinutes(3);
+    /// For how long an event is reported after it has passed, such as a lost alert.
+    public static final Duration RECENT = Duration.ofMinutes(45);
 
     private static final int MAX_LOST = 100;
     private static final int MAX_NAMES = 5;
@@ -96,17 +91,10 @@ public record Problem(
         return new Problem(kind, subject, state, cause, advice, first);
     }
 
-    /// The same for a sender that is reported only until a time. A resolution repeats the last
-    /// summary, which must not suggest that the sender is back.
-    public Problem reportedUntil(Instant end, Instant now) {
-        return now.plus(LAST_MINUTES).isBefore(end)
-                ? this
-                : new Problem(kind, subject, state, stoppedWaiting(cause), advice, lost);
-    }
-
-    /// The summary for the resolution of an alarm whose sender has not returned.
-    public static String stoppedWaiting(String summary) {
-        return "Not back, but Tocsin has stopped waiting. " + summary;
+    /// The same for one of more problems than can have an alarm.
+    Problem among(int others) {
+        return new Problem(
+                kind, subject, state, cause + " (and " + others + " more like it)", advice, lost);
     }
 
     /// The cause, and the names of the first lost alerts.

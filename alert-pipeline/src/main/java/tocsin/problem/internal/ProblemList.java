@@ -40,6 +40,7 @@ public final class ProblemList {
     private static final Duration PAUSE = Duration.ofSeconds(45);
 
     private final Function<Problem, Optional<Alert>> firingAlert;
+    private final Function<Problem, Optional<Absence>> absence;
     private Map<Key, Entry> entries = Map.of();
     private Instant updatedAt = Instant.EPOCH;
     private volatile List<ListedProblem> current = List.of();
@@ -60,8 +61,12 @@ public final class ProblemList {
     }
 
     /// @param firingAlert the alert of a problem, if any member has raised it
+    /// @param absence the absence that a problem reports
     public ProblemList(
-            Function<Problem, Optional<Alert>> firingAlert, PrometheusRegistry registry) {
+            Function<Problem, Optional<Alert>> firingAlert,
+            Function<Problem, Optional<Absence>> absence,
+            PrometheusRegistry registry) {
+        this.absence = absence;
         this.firingAlert = firingAlert;
         GaugeWithCallback.builder()
                 .name("tocsin_problems")
@@ -129,19 +134,43 @@ public final class ProblemList {
                                             ? judge(problem, alarm, entry, now)
                                             : State.QUIET)
                             .orElse(problem.state());
-            if (state == State.FIRING
-                    && entry.state != State.FIRING
-                    && problem.kind().alarm().filter(alarm -> !alarm.isReleased()).isPresent()) {
+            if (state == State.FIRING && entry.state != State.FIRING && isLimited(problem)) {
                 state =
                         admit(
                                 problem,
                                 used.merge(new Quota(problem.kind(), team), 1, Integer::sum));
             }
             entry.state = state;
-            listed.add(new ListedProblem(problem.with(state), entry.since, team));
+            listed.add(
+                    new ListedProblem(
+                            problem.with(state), entry.since, team, absence.apply(problem)));
         }
         entries = next;
-        current = List.copyOf(listed);
+        current = withCounts(listed);
+    }
+
+    /// Where not every problem can have an alarm, each alarm says how many others there are.
+    private static List<ListedProblem> withCounts(List<ListedProblem> listed) {
+        var counts = new HashMap<Quota, Integer>();
+        for (ListedProblem each : listed) {
+            if (each.problem().state() != State.QUIET) {
+                counts.merge(new Quota(each.problem().kind(), each.team()), 1, Integer::sum);
+            }
+        }
+        var counted = new ArrayList<ListedProblem>();
+        for (ListedProblem each : listed) {
+            Problem problem = each.problem();
+            int count = counts.getOrDefault(new Quota(problem.kind(), each.team()), 0);
+            if (count > MAX_ALERTS && problem.state() == State.FIRING && isLimited(problem)) {
+                problem = problem.among(count - 1);
+            }
+            counted.add(new ListedProblem(problem, each.since(), each.team(), each.absence()));
+        }
+        return List.copyOf(counted);
+    }
+
+    private static boolean isLimited(Problem problem) {
+        return problem.kind().alarm().filter(alarm -> !alarm.isReleased()).isPresent();
     }
 
     private static State admit(Problem problem, int position) {

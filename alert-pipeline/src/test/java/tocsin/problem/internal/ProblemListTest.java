@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 final class ProblemListTest {
     private final ProblemList list =
-            new ProblemList(_ -> Optional.empty(), new PrometheusRegistry());
+            new ProblemList(_ -> Optional.empty(), _ -> Optional.empty(), new PrometheusRegistry());
     private final List<Problem> found = new ArrayList<>();
 
     private void fail(String team, int receiver) {
@@ -45,6 +45,17 @@ final class ProblemListTest {
         fail("b", 0);
         assertThat(teamsWithAlertsAfter(0, 30, 60, 90)).hasSize(21).contains("b");
         assertThat(list.current()).hasSize(51);
+    }
+
+    @Test
+    void eachOfTooManyAlarmsCountsTheOthersOfItsTeam() {
+        IntStream.range(0, 1000).forEach(i -> fail("a", i));
+        fail("b", 0);
+        teamsWithAlertsAfter(0, 30, 60, 90);
+        assertThat(list.current())
+                .filteredOn(each -> each.problem().summary().contains("999 more"))
+                .hasSize(20)
+                .allMatch(each -> each.team().equals(Optional.of("a")));
     }
 
     @Test

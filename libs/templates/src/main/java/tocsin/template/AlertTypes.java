@@ -1,5 +1,6 @@
 package tocsin.template;
 
+import tocsin.alert.AlarmText;
 import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Times;
@@ -9,6 +10,8 @@ import tocsin.template.TemplateData.AlertFacts;
 import tocsin.template.TemplateData.Facts;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +48,9 @@ final class AlertTypes {
                             GoFunction.of(
                                     args -> without((Value.Dict) args[0], (Value.Seq) args[1]),
                                     GoType.STRINGS))
+                    .method(
+                            "WithoutRepetitions",
+                            GoFunction.of(args -> withoutRepetitions((Value.Dict) args[0])))
                     .prints(value -> pairsText(sortedPairs(value)))
                     .build();
 
@@ -140,6 +146,20 @@ final class AlertTypes {
             values[i] = Value.of(labels.value(i));
         }
         return new Value.Dict(keys, values, KV);
+    }
+
+    /// For the default templates, which print all annotations.
+    private static Value withoutRepetitions(Value.Dict annotations) {
+        if (!Arrays.asList(annotations.keys()).contains("message")) {
+            return annotations;
+        }
+        var texts = new HashMap<String, String>();
+        for (int i = 0; i < annotations.keys().length; i++) {
+            texts.put(annotations.keys()[i], text(annotations.values()[i]));
+        }
+        Labels all = Labels.of(texts);
+        Labels distinct = AlarmText.withoutRepetitions(all);
+        return distinct.equals(all) ? annotations : kv(distinct);
     }
 
     private static String text(Value value) {

@@ -1,5 +1,6 @@
 package tocsin.layout.internal;
 
+import tocsin.alert.AlarmText;
 import tocsin.integration.CommonLabels;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -47,8 +48,7 @@ final class AlertList {
         this.now = now;
         this.externalUrl = externalUrl;
         sharedLabels = Entry.sharedLabels(entries);
-        sharedAnnotations =
-                CommonLabels.of(entries.stream().map(each -> each.alert().annotations()).toList());
+        sharedAnnotations = CommonLabels.of(entries.stream().map(AlertList::annotations).toList());
         for (Entry entry : entries) {
             sections.computeIfAbsent(entry.change(), _ -> new ArrayList<>()).add(entry);
             kinds.computeIfAbsent(entry.kind(), _ -> new ArrayList<>()).add(entry);
@@ -196,8 +196,11 @@ final class AlertList {
     }
 
     private Annotations ownAnnotations(Entry entry) {
-        return Annotations.of(
-                entry.alert().annotations().filter(name -> !sharedAnnotations.has(name)));
+        return Annotations.of(annotations(entry).filter(name -> !sharedAnnotations.has(name)));
+    }
+
+    private static Labels annotations(Entry entry) {
+        return AlarmText.withoutRepetitions(entry.alert().annotations());
     }
 
     /// The severity, the name and the place, as far as they set an alert apart.

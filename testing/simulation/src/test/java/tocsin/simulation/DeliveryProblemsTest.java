@@ -1,5 +1,7 @@
 package tocsin.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static tocsin.simulation.ProblemSite.NO_RULES;
@@ -69,6 +71,32 @@ final class DeliveryProblemsTest {
         start(3, ROUTES, LAST_RESORT, WARNING, "chat");
         assertThat(site.pass(20)).isEmpty();
         assertThat(site.problems()).containsExactly("receiver_failing firing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reminder,false", "'',false", "error,true"})
+    void theRoutesSayWhetherAnUnknownSeverityIsUrgent(String severity, boolean wakes) {
+        Labels alert = Labels.of("alertname", "Licence", "team", "shop").with("severity", severity);
+        start(1, ROUTES, LAST_RESORT, alert, "shop", "chat");
+        assertThat(site.pass(20))
+                .containsExactlyInAnyOrderElementsOf(
+                        wakes ? List.of("pager +" + FAILING, "boss +" + FAILING) : List.of());
+        assertThat(site.problems()).contains("receiver_failing firing");
+    }
+
+    @Test
+    void anUnknownSeverityThatOnlyFellToTheRootIsUrgent() {
+        start(1, ROUTES.replace("receiver: nobody", "receiver: chat"), "{}", Labels.of("alertname", "Down"), "chat");
+        assertThat(site.pass(20)).containsExactly("pager +" + FAILING);
+    }
+
+    @Test
+    void eachUsualAnnotationOfAnAlarmSaysWhatWasLost() {
+        start(1, ROUTES, "{}", CRITICAL, "pager");
+        site.pass(3);
+        assertThat(site.delivered.get(FAILING).annotations().toMap())
+                .containsOnlyKeys("summary", "description", "message")
+                .allSatisfy((_, text) -> assertThat(text).contains("Undelivered: Down"));
     }
 
     @Test

@@ -91,15 +91,18 @@ final class MemberProblemsTest {
     }
 
     @Test
-    void theRemovalOfAllRulesIsReportedUntilTheyAreBackOrForAnHour() {
+    void theRemovalOfAllRulesIsReportedUntilTheyAreBackOrRetired() {
         site = new ProblemSite(1, ROUTES, "{}", JOIN);
         site.reload(ROUTES, "{}", NO_RULES);
         assertThat(site.pass(3)).containsExactly("chat +TocsinRulesRemoved");
         site.reload(ROUTES, "{}", JOIN);
         assertThat(site.pass(8)).containsExactly("chat -TocsinRulesRemoved");
         site.reload(ROUTES, "{}", NO_RULES);
-        assertThat(site.pass(60))
-                .containsExactly("chat +TocsinRulesRemoved", "chat -TocsinRulesRemoved");
+        assertThat(site.pass(90)).containsExactly("chat +TocsinRulesRemoved");
+        site.downtime(0);
+        assertThat(site.pass(20)).isEmpty();
+        site.retire("TocsinRulesRemoved");
+        assertThat(site.pass(20)).containsExactly("chat -TocsinRulesRemoved");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package tocsin.simulation;
 
+import tocsin.server.member.Member;
+
+import tocsin.problem.internal.Absence;
+
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
@@ -193,6 +197,19 @@ final class ProblemSite implements AutoCloseable {
                                     sender,
                                     false));
         }
+    }
+
+    /// Runs the command that the last delivered alarm of a name gives for ending it.
+    void retire(String alarm) {
+        String text = delivered.get(alarm).annotations().get("description");
+        Member member = first().member();
+        Absence named =
+                member.problems().stream()
+                        .flatMap(each -> each.absence().stream())
+                        .filter(each -> text.contains("`tocsin retire " + each.id() + "`"))
+                        .findFirst()
+                        .orElseThrow();
+        var _ = member.retire(named, "ann");
     }
 
     /// Stops all members for a while.

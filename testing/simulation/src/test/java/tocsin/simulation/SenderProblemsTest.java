@@ -52,6 +52,10 @@ final class SenderProblemsTest {
         site.pass(4);
     }
 
+    private String reportedAs() {
+        return site.delivered.containsKey(EXPIRED) ? EXPIRED : STOPPED;
+    }
+
     private void scrapeEu() {
         site.scrape("eu", "up");
         site.scrape("eu", "full");
@@ -71,11 +75,41 @@ final class SenderProblemsTest {
     }
 
     @Test
-    void aRetiredPrometheusIsForgottenWithinAnHourButIsNotCalledBack() {
-        post(1, "{}", WATCHDOG, WATCHDOG.with("cluster", "us"));
+    void oneDeadPrometheusOfTwoIsReportedAcrossDowntimeUntilItIsRetired() {
+        post(3, "{}", WATCHDOG, WATCHDOG.with("cluster", "us"));
         site.posted.remove(WATCHDOG);
-        assertThat(site.pass(60)).containsExactly("chat +" + EXPIRED, "chat -" + EXPIRED);
-        assertThat(site.delivered.get(EXPIRED).annotations().get("summary")).startsWith("Not back");
+        assertThat(site.pass(5 * 60)).containsOnly("chat +" + EXPIRED);
+        site.downtime(30);
+        site.pass(12);
+        assertThat(site.problems()).containsExactly("watchdog_expired firing");
+
+        site.retire(EXPIRED);
+        assertThat(site.pass(6)).containsExactly("chat -" + EXPIRED);
+        site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
+        assertThat(site.pass(20)).isEmpty();
+        assertThat(site.problems()).isEmpty();
+    }
+
+    @Test
+    void aRetiredPrometheusThatReturnsIsWatchedAgain() {
+        post(1, "{}", WATCHDOG);
+        site.posted.clear();
+        assertThat(site.pass(11)).containsExactly("chat +" + EXPIRED);
+        site.retire(EXPIRED);
+        assertThat(site.pass(60)).containsExactly("chat -" + EXPIRED);
+        site.posted.add(WATCHDOG);
+        site.pass(6);
+        site.posted.clear();
+        assertThat(site.pass(11)).containsExactly("chat +" + EXPIRED);
+    }
+
+    @Test
+    void whatDiedWhileItsAlarmWasOffPagesNobodyWhenThatIsTurnedOn() {
+        post(1, "problems: {alerts: false}", WATCHDOG, WATCHDOG.with("cluster", "us"));
+        site.posted.remove(WATCHDOG);
+        site.pass(60);
+        site.reload(ROUTES, "{}", NO_RULES);
+        assertThat(site.pass(20)).isEmpty();
     }
 
     @Test
@@ -88,13 +122,12 @@ final class SenderProblemsTest {
     }
 
     @Test
-    void anotherSenderEndsTheReportOfTheOnlyOneWithoutCallingItBack() {
+    void anotherSenderDoesNotEndTheReportOfTheOnlyOne() {
         post(1, "{}", WATCHDOG);
         site.posted.clear();
         assertThat(site.pass(120)).containsExactly("chat +" + EXPIRED);
         site.posted.add(WATCHDOG.with("cluster", "us"));
-        assertThat(site.pass(8)).containsExactly("chat -" + EXPIRED);
-        assertThat(site.delivered.get(EXPIRED).annotations().get("summary")).startsWith("Not back");
+        assertThat(site.pass(60)).isEmpty();
     }
 
     @Test
@@ -219,18 +252,23 @@ final class SenderProblemsTest {
         site.stopScraping("eu");
         assertThat(site.pass(15)).containsExactly("chat +" + STOPPED);
         assertThat(site.delivered.get(STOPPED).labels().get("cluster")).isEqualTo("eu");
+        assertThat(site.pass(90)).isEmpty();
         scrapeEu();
         assertThat(site.pass(8)).containsExactly("chat -" + STOPPED);
     }
 
     @Test
-    void aDeadShardIsReportedAndForgottenWithinAnHour() {
+    void aDeadShardIsReportedAcrossARestartUntilItIsRetired() {
         twoSites(1, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}");
         site.stopScraping("eu");
         site.series.put(
                 Labels.of("__name__", "up", "cluster", "eu", "job", "node", "instance", "other"),
                 1.0);
-        assertThat(site.pass(60)).containsExactly("chat +" + STOPPED, "chat -" + STOPPED);
+        assertThat(site.pass(90)).containsExactly("chat +" + STOPPED);
+        site.downtime(0);
+        assertThat(site.pass(20)).isEmpty();
+        site.retire(STOPPED);
+        assertThat(site.pass(20)).containsExactly("chat -" + STOPPED);
     }
 
     @ParameterizedTest
@@ -261,27 +299,43 @@ final class SenderProblemsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"{}", "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}"})
-    void aPrometheusThatSentSamplesAndAlertsIsReportedOnce(String own) {
+    void aPrometheusThatSentSamplesAndAlertsIsReportedAndRetiredOnce(String own) {
         twoSites(1, own);
         site.posted.add(WATCHDOG);
         site.pass(4);
         site.posted.clear();
         site.stopScraping("eu");
         assertThat(site.pass(70)).filteredOn(each -> each.contains("+")).hasSize(1);
+
+        site.retire(own.equals("{}") ? reportedAs() : "TocsinSourceSilent");
+        assertThat(site.pass(4 * 60)).singleElement().asString().contains("-");
+        assertThat(site.problems()).isEmpty();
     }
 
     @Test
-    void aSilentSourceIsGivenUpOnlyWhileAnotherLives() {
+    void aSilentSourceIsReportedAcrossDowntimeUntilItIsRetiredWithItsRules() {
         String silent = "TocsinSourceSilent";
-        twoSites(1, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}");
-        site.stopScraping("eu");
-        assertThat(site.pass(65)).containsExactly("pager +" + silent, "pager -" + silent);
-        assertThat(site.delivered.get(silent).annotations().get("summary")).startsWith("Not back");
-        scrapeEu();
-        site.stopScraping("us");
-        site.pass(70);
+        String inhibiting =
+                ROUTES + "  - {source_matchers: [alertname=%s], target_matchers: [alertname=Absent], equal: [cluster]}\n".formatted(silent);
+        site = new ProblemSite(3, inhibiting, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}", rule("Absent", "absent(up)"));
+        site.scrape("us", "up");
+        site.scrape("eu", "up");
+        site.pass(4);
         site.stopScraping("eu");
         assertThat(site.pass(90)).containsExactly("pager +" + silent);
+        site.retire(silent);
+        assertThat(site.pass(10)).containsExactly("pager -" + silent);
+        site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
+        assertThat(site.pass(20)).isEmpty();
+        assertThat(site.delivered).doesNotContainKey("Absent");
+
+        site.scrape("eu", "up");
+        site.pass(4);
+        site.stopScraping("eu");
+        assertThat(site.pass(10)).containsExactly("pager +" + silent);
+        site.downtime(30);
+        site.pass(10);
+        assertThat(site.problems()).containsExactly("source_silent firing");
     }
 
     @Test

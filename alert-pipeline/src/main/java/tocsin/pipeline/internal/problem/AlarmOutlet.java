@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal.problem;
 
+import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
@@ -26,6 +27,8 @@ public final class AlarmOutlet {
     /// Of an alarm that a member resolves. It ends those whose cause went away during a restart.
     private static final Duration PIPELINE_LIFETIME = Duration.ofMinutes(10);
 
+    private static final String DESCRIPTION = "description";
+
     private final ProblemMonitor.Parts parts;
     private final Supplier<ProblemMonitor.Config> config;
 
@@ -48,10 +51,25 @@ public final class AlarmOutlet {
     /// Sends an alarm of [Origin#DETECTOR] at once, unless it is turned off. It keeps its place
     /// among the alerts of rules, which it may have to inhibit.
     public void send(Alert alarm) {
-        timed.put(alarm.labels(), alarm);
-        if (config.get().settings().allows(kindOf(alarm).alarm().orElseThrow())) {
-            parts.ruleAlerts().accept(List.of(alarm));
+        Labels text = AlarmText.withoutRepetitions(alarm.annotations());
+        if (!text.has(DESCRIPTION)) {
+            text = text.with(DESCRIPTION, "See the Cluster page.");
         }
+        timed.put(alarm.labels(), annotated(alarm, text));
+        if (config.get().settings().allows(kindOf(alarm).alarm().orElseThrow())) {
+            parts.ruleAlerts().accept(List.of(annotated(alarm, AlarmText.complete(text))));
+        }
+    }
+
+    private static Alert annotated(Alert alarm, Labels annotations) {
+        return new Alert(
+                alarm.labels(),
+                annotations,
+                alarm.startsAt(),
+                alarm.endsAt(),
+                alarm.updatedAt(),
+                alarm.generatorUrl(),
+                false);
     }
 
     /// The problems whose alarms detectors have given to [#send].
@@ -59,12 +77,7 @@ public final class AlarmOutlet {
         timed.values().removeIf(alarm -> alarm.isResolved(now));
         return timed.values().stream()
                 .map(alarm ->
-                        Problem.of(
-                                kindOf(alarm),
-                                alarm,
-                                alarm.annotations()
-                                        .find("description")
-                                        .orElse("See the Cluster page.")))
+                        Problem.of(kindOf(alarm), alarm, alarm.annotations().get(DESCRIPTION)))
                 .toList();
     }
 

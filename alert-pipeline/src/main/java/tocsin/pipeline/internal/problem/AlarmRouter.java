@@ -82,6 +82,11 @@ public record AlarmRouter(
         return List.copyOf(all);
     }
 
+    /// Whether the loss of an alert may wake a person.
+    public boolean isUrgent(Labels alert) {
+        return new Urgency(routes, audience).isUrgent(alert);
+    }
+
     /// The receivers through which a person would get an alarm.
     public Set<String> hearing(Labels alarm) {
         return routes.tree().match(alarm).stream()
@@ -116,8 +121,14 @@ public record AlarmRouter(
         Search(Problem problem, Labels usual) {
             this.problem = problem;
             this.usual = usual;
-            lostPages = problem.lost().stream().filter(AlarmLabels::isUrgent).toList();
-            rows = new AlarmRows(routes, problem, awayFromSwitches(usual), settings.labels());
+            lostPages = problem.lost().stream().filter(AlarmRouter.this::isUrgent).toList();
+            rows =
+                    new AlarmRows(
+                            routes,
+                            problem,
+                            !lostPages.isEmpty(),
+                            awayFromSwitches(usual),
+                            settings.labels());
             keepsUsualLabels =
                     problem.kind().alarm().orElseThrow().isReleased()
                             && (rows.isUrgent() || problem.lost().isEmpty());

@@ -18,9 +18,11 @@ import java.util.stream.Stream;
 /// 3. If the problem is urgent, `problems.labels` and then the labels of the lost alerts, with the
 ///    urgent severities.
 ///
+/// @param hasLostPage whether one of the lost alerts is urgent
 /// @param usual the alarm's usual labels, after relabeling
 /// @param configured `problems.labels`
-record AlarmRows(RouteFacts routes, Problem problem, Labels usual, Labels configured) {
+record AlarmRows(
+        RouteFacts routes, Problem problem, boolean hasLostPage, Labels usual, Labels configured) {
     private static final String WARNING = "warning";
 
     /// The label sets of lost alerts that are tried.
@@ -32,8 +34,7 @@ record AlarmRows(RouteFacts routes, Problem problem, Labels usual, Labels config
     boolean isUrgent() {
         return switch (problem.kind()) {
             case RELOAD_FAILED, CONFIG_INVALID, OVERLOADED -> false;
-            case RECEIVER_FAILING, PAGING_FAILED ->
-                    problem.lost().isEmpty() || AlarmLabels.isUrgent(problem.lost().getFirst());
+            case RECEIVER_FAILING, PAGING_FAILED -> problem.lost().isEmpty() || hasLostPage;
             case ALERTS_UNROUTED ->
                     problem.lost().stream()
                             .anyMatch(each -> Severity.of(each) == Severity.CRITICAL);

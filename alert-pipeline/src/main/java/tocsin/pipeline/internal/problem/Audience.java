@@ -23,7 +23,7 @@ public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
 
     /// Whether a receiver or one of its steps has an integration that works. A fallback does not
     /// count, because it would get an alarm only after the broken receiver has failed with it.
-    boolean works(String receiver) {
+    public boolean works(String receiver) {
         if (exhausted.contains(receiver)) {
             return false;
         }
@@ -50,6 +50,10 @@ public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
         return !reach.steps(receiver).isEmpty()
                 || types.stream().anyMatch(PAGERS::contains)
                 || (types.contains(WEBHOOK) && PAGER_NAME.matcher(receiver).find());
+    }
+
+    boolean hasWebhook(String receiver) {
+        return reach.integrations(receiver).contains(WEBHOOK);
     }
 
     boolean hasOnlyWebhooks(String receiver) {

@@ -4,10 +4,10 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.Views;
+import tocsin.problem.internal.Absence;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.ProblemKind;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,6 @@ import java.util.stream.Stream;
 /// The stored alerts about dead senders. One dead Prometheus can cause four kinds of problem, and
 /// only the first starts an alert.
 public record DeadSenders(List<Alert> alerts, Optional<String> teamLabel) {
-    /// Each kind is raised within this time after the sender was last heard.
-    private static final Duration DETECTION = Duration.ofMinutes(20);
-
     /// Those of the other kinds. Call it on the pipeline's loop.
     public static DeadSenders besides(ProblemKind own, Views views, Optional<String> teamLabel) {
         return new DeadSenders(
@@ -45,10 +42,7 @@ public record DeadSenders(List<Alert> alerts, Optional<String> teamLabel) {
         return alerts.stream()
                 .filter(alert ->
                         alert.startsAt().isAfter(lastHeard)
-                                && alert.startsAt().isBefore(lastHeard.plus(DETECTION)))
-                .map(Alert::labels)
-                .filter(other ->
-                        teamLabel.filter(label -> other.has(label) && !sender.has(label)).isEmpty())
-                .anyMatch(other -> other.filter(sender::has).equals(sender.filter(other::has)));
+                                && alert.startsAt().isBefore(lastHeard.plus(Absence.DETECTION)))
+                .anyMatch(alert -> AlarmLabels.mayStandFor(alert.labels(), sender, teamLabel));
     }
 }

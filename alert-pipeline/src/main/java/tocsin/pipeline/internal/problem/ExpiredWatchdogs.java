@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.internal.Absence;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
@@ -13,7 +14,6 @@ import tocsin.problem.internal.ProblemKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,20 +33,11 @@ final class ExpiredWatchdogs implements Detector {
     /// A restart with other external labels is over within this time.
     private static final Duration RESTART = Duration.ofMinutes(15);
 
-    /// The time that an alarm needs before its end, to say that its sender is not back.
-    private static final Duration REWORDING = Duration.ofMinutes(1);
-
     private final ProblemMonitor.Parts parts;
     private final Supplier<ProblemMonitor.Config> config;
 
     /// When each was first posted, if this member saw that. A script may backdate its one alert.
     private Optional<Map<Labels, Optional<Instant>>> firstPosts = Optional.empty();
-
-    /// By sender. The store forgets an expired alert while the only sender is still away.
-    private Map<Labels, Alert> dead = Map.of();
-
-    /// By sender, when a search last found that no other sender lived.
-    private final Map<Labels, Instant> aloneAt = new HashMap<>();
 
     private List<Labels> labels = List.of();
 
@@ -69,50 +60,48 @@ final class ExpiredWatchdogs implements Detector {
         firstPosts =
                 Optional.of(
                         all.stream().collect(Collectors.toMap(Alert::labels, this::seenFirstAt)));
-        var lastOfPair = new HashMap<>(dead);
-        all.forEach(alert -> lastOfPair.remove(sender(alert)));
+        var lastOfPair = new HashMap<Labels, Alert>();
         for (Alert alert : all) {
             lastOfPair.merge(
                     sender(alert),
                     alert,
                     BinaryOperator.maxBy(Comparator.comparing(Alert::endsAt)));
         }
+        for (Absence absence : open()) {
+            Alert last = lastOfPair.get(absence.subject());
+            if (hasHeartbeat(absence.evidence()) || (last != null && !isGone(last, all, now))) {
+                parts.absences().end(absence);
+            }
+        }
+        for (Alert alert : lastOfPair.values()) {
+            if (isGone(alert, all, now) && wasRegular(alert) && isNews(alert, now)) {
+                parts.absences().add(absence(alert));
+            }
+        }
+        List<Absence> open = open();
         labels =
-                Stream.concat(all.stream(), dead.values().stream())
-                        .map(Alert::labels)
+                Stream.concat(all.stream().map(Alert::labels), open.stream().map(Absence::evidence))
                         .distinct()
                         .toList();
-        lastOfPair.values().removeIf(alert -> !hasDied(alert, all, now));
-        dead = lastOfPair;
-        aloneAt.keySet().retainAll(dead.keySet());
-        return dead.isEmpty() ? List.of() : problems(now);
-    }
-
-    /// A sender may have been retired on purpose, so its report ends, unless no other is left.
-    private List<Problem> problems(Instant now) {
-        Instant othersHeardAt = lastHeardOfAnySender();
+        if (open.isEmpty()) {
+            return List.of();
+        }
         var reported =
                 DeadSenders.besides(
                         ProblemKind.WATCHDOG_EXPIRED,
                         parts.pipeline().views(),
                         config.get().teamLabel());
-        var found = new ArrayList<Problem>();
-        for (Alert alert : List.copyOf(dead.values())) {
-            Labels sender = sender(alert);
-            Instant end =
-                    Instants.later(
-                            alert.endsAt().plus(Problem.MAYBE_INTENDED),
-                            aloneAt.getOrDefault(sender, Instant.EPOCH).plus(REWORDING));
-            if (!othersHeardAt.isAfter(alert.endsAt())) {
-                aloneAt.put(sender, now);
-                found.add(problem(alert, reported, now));
-            } else if (now.isBefore(end)) {
-                found.add(problem(alert, reported, now).reportedUntil(end, now));
-            } else {
-                dead.remove(sender);
-            }
-        }
-        return found;
+        return open.stream().map(absence -> problem(absence, reported, now)).toList();
+    }
+
+    private List<Absence> open() {
+        return parts.absences().open(ProblemKind.WATCHDOG_EXPIRED);
+    }
+
+    /// The death of the only sender is news however long ago it was.
+    private boolean isNews(Alert expired, Instant now) {
+        return now.isBefore(expired.endsAt().plus(Absence.NEWS))
+                || !lastHeardOfAnySender().isAfter(expired.endsAt());
     }
 
     /// The labels of every `Watchdog` at the last search.
@@ -131,17 +120,18 @@ final class ExpiredWatchdogs implements Detector {
                 .orElse(Instant.EPOCH);
     }
 
-    private boolean hasDied(Alert watchdog, List<Alert> all, Instant now) {
-        if (!watchdog.isExpired(now) || isWatchedOtherwise(watchdog)) {
-            return false;
-        }
+    private boolean isGone(Alert watchdog, List<Alert> all, Instant now) {
+        return watchdog.isExpired(now)
+                && !parts.hasRaised(watchdog)
+                && !hasHeartbeat(watchdog.labels())
+                && all.stream().noneMatch(other -> replaces(other, watchdog));
+    }
+
+    private boolean wasRegular(Alert watchdog) {
         Instant firstPost =
                 Instants.later(
                         watchdog.startsAt(), seenFirstAt(watchdog).orElse(watchdog.startsAt()));
-        boolean wasRegular =
-                dead.containsValue(watchdog)
-                        || !firstPost.plus(REGULAR).isAfter(watchdog.updatedAt());
-        return wasRegular && all.stream().noneMatch(other -> replaces(other, watchdog));
+        return !firstPost.plus(REGULAR).isAfter(watchdog.updatedAt());
     }
 
     /// Empty for an alert that was there when this member started.
@@ -166,36 +156,40 @@ final class ExpiredWatchdogs implements Detector {
         return began.isAfter(old.updatedAt()) && began.isBefore(old.updatedAt().plus(RESTART));
     }
 
-    /// It comes from one of Tocsin's rules, or a heartbeat has the user's own timeout for it.
-    private boolean isWatchedOtherwise(Alert alert) {
-        return parts.hasRaised(alert)
-                || config.get().heartbeats().stream()
-                        .anyMatch(each ->
-                                !each.matchers().isEmpty()
-                                        && Matcher.all(each.matchers(), alert.labels()));
+    /// A heartbeat has the user's own timeout for a `Watchdog`.
+    private boolean hasHeartbeat(Labels watchdog) {
+        return config.get().heartbeats().stream()
+                .anyMatch(each ->
+                        !each.matchers().isEmpty() && Matcher.all(each.matchers(), watchdog));
     }
 
     private static Labels sender(Alert alert) {
         return AlarmLabels.withoutReplica(AlarmLabels.subject(alert.labels()));
     }
 
-    /// Without a majority, the refreshes may be going to the other members. Whoever has silenced
-    /// the `Watchdog` knows that its sender may stop.
-    private Problem problem(Alert alert, DeadSenders reported, Instant now) {
-        Labels sender = sender(alert);
-        boolean isNews =
-                parts.cluster().isInMajority()
-                        && parts.pipeline().silences().muting(alert.labels(), now).isEmpty()
-                        && !reported.includes(sender, alert.updatedAt());
-        return new Problem(
+    private static Absence absence(Alert last) {
+        Labels sender = sender(last);
+        return Absence.of(
                 ProblemKind.WATCHDOG_EXPIRED,
                 sender,
-                isNews ? State.FIRING : State.PENDING,
+                last.updatedAt(),
+                last.labels(),
                 "The sender of Watchdog%s has stopped; it was last heard at %s"
                         .formatted(
                                 sender.isEmpty() ? "" : sender,
-                                alert.updatedAt().truncatedTo(ChronoUnit.SECONDS)),
-                "Check that Prometheus, and do not trust the resolutions of its alerts. While other"
-                    + " senders live, this alert will end within an hour even if it stays away.");
+                                last.updatedAt().truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /// Without a majority, the refreshes may be going to the other members. Whoever has silenced
+    /// the `Watchdog` knows that its sender may stop.
+    private Problem problem(Absence absence, DeadSenders reported, Instant now) {
+        boolean needsAlarm =
+                parts.cluster().isInMajority()
+                        && parts.pipeline().silences().muting(absence.evidence(), now).isEmpty()
+                        && !reported.includes(absence.subject(), absence.lastSeen());
+        return absence.problem(
+                ProblemKind.WATCHDOG_EXPIRED,
+                needsAlarm ? State.FIRING : State.PENDING,
+                "Check that Prometheus, and do not trust the resolutions of its alerts.");
     }
 }

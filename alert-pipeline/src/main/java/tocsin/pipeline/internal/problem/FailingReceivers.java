@@ -72,7 +72,7 @@ final class FailingReceivers implements Detector {
     public List<Problem> find(Instant now) {
         Set<String> covered = paging.covered();
         covered.forEach(receiver -> coveredAt.put(receiver, now));
-        coveredAt.values().removeIf(now.minus(Problem.MAYBE_INTENDED.multipliedBy(2))::isAfter);
+        coveredAt.values().removeIf(now.minus(Problem.RECENT.multipliedBy(2))::isAfter);
         List<Letters.Entry> open = pipeline.notifications().letters().open();
         entries = open.size();
         Map<Place, List<Letter>> byPlace =
@@ -112,7 +112,7 @@ final class FailingReceivers implements Detector {
 
     private static boolean showsOutage(Letter entry, Instant now) {
         if (entry.state() == Letter.State.DEAD) {
-            return entry.lastAt().plus(Problem.MAYBE_INTENDED).isAfter(now);
+            return entry.lastAt().plus(Problem.RECENT).isAfter(now);
         }
         return entry.attempts() > 0
                 && !isRateLimited(entry)
@@ -137,7 +137,7 @@ final class FailingReceivers implements Detector {
                         new Failure(
                                 state(receiver, entry, attempt.get(), now),
                                 attempt.get().cause(),
-                                firingAfter(entry, now.minus(Problem.MAYBE_INTENDED)).toList()));
+                                firingAfter(entry, now.minus(Problem.RECENT)).toList()));
             }
         }
         return failures;
@@ -145,8 +145,7 @@ final class FailingReceivers implements Detector {
 
     private State state(String receiver, Letter entry, Letter attempt, Instant now) {
         boolean isDead = attempt.state() == Letter.State.DEAD;
-        if ((!isDead && isRateLimited(attempt))
-                || !firedAfter(entry, now.minus(Problem.MAYBE_INTENDED))) {
+        if ((!isDead && isRateLimited(attempt)) || !firedAfter(entry, now.minus(Problem.RECENT))) {
             return State.QUIET;
         }
         Instant reported = coveredAt.get(receiver);

@@ -1,5 +1,6 @@
 package tocsin.pipeline.internal.problem;
 
+import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
 import tocsin.alert.internal.Severity;
 import tocsin.labels.Labels;
@@ -171,7 +172,8 @@ final class ProblemAlerts {
                                                 .filter(lost ->
                                                         lost.get(label).equals(alarm.get(label)))))
                         .orElse(problem);
-        return Labels.of("summary", visible.summary(), "description", problem.advice());
+        return AlarmText.complete(
+                Labels.of("summary", visible.summary(), "description", problem.advice()));
     }
 
     private static Labels usualLabels(Problem problem) {

@@ -9,6 +9,8 @@ import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
@@ -17,11 +19,13 @@ import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.problem.internal.ProblemList;
 import tocsin.problem.internal.ProblemSettings;
+import tocsin.replica.LoneReplication;
 import tocsin.routing.Route;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -60,17 +64,26 @@ public final class ProblemMonitor {
             AlertPipeline pipeline,
             OnCallHost host,
             ClusterView cluster,
+            Absences absences,
             Consumer<List<Alert>> ruleAlerts,
             Consumer<List<Alert>> externalAlerts,
             String externalUrl) {
-        /// For a pipeline without rules and external Alertmanagers.
+        /// For a pipeline without rules, external Alertmanagers and stored absences.
         public Parts(
                 EventLoop loop,
                 AlertPipeline pipeline,
                 OnCallHost host,
                 ClusterView cluster,
                 String externalUrl) {
-            this(loop, pipeline, host, cluster, _ -> {}, _ -> {}, externalUrl);
+            this(
+                    loop,
+                    pipeline,
+                    host,
+                    cluster,
+                    new Absences(new LoneReplication(), loop, cluster.self(), Optional::empty),
+                    _ -> {},
+                    _ -> {},
+                    externalUrl);
         }
 
         /// Whether an alert comes from Tocsin's rules or is built in, and so has no sender.
@@ -119,7 +132,7 @@ public final class ProblemMonitor {
                         _ -> deadEnds(parts.host()));
         detectors = new Detectors(Stream.concat(own, Stream.of(others)).toList());
         alerts = new ProblemAlerts(outlet, this::router);
-        list = new ProblemList(alerts::firing, registry);
+        list = new ProblemList(alerts::firing, parts.absences()::of, registry);
     }
 
     private RouteFacts routes() {
@@ -184,15 +197,38 @@ public final class ProblemMonitor {
         return list.current();
     }
 
+    /// Ends an absence on all members, and updates the list.
+    public CompletionStage<Void> retire(Absence absence, String author) {
+        return parts.absences().retire(absence, author).thenRun(this::check);
+    }
+
     private void repeat() {
         loop.after(Detectors.INTERVAL, this::repeat);
         check();
+        forgetUnreportedAbsences();
+    }
+
+    /// What has stopped during a trial in shadow mode must not page weeks later, when that ends.
+    private void forgetUnreportedAbsences() {
+        for (ListedProblem listed : list.current()) {
+            if (listed.absence().isEmpty()) {
+                continue;
+            }
+            ProblemKind.Alarm alarm = listed.problem().kind().alarm().orElseThrow();
+            boolean isOld =
+                    listed.absence().get().lastSeen().plus(Absence.NEWS).isBefore(loop.now());
+            if (isOld && !alarm.isReleased() && !config.get().settings().allows(alarm)) {
+                parts.absences().end(listed.absence().get());
+            }
+        }
     }
 
     private void check() {
         Config current = config.get();
         list.update(
-                Stream.concat(detectors.find(loop.now()).stream(), reported.stream()).toList(),
+                Stream.concat(detectors.find(loop.now()).stream(), reported.stream())
+                        .filter(problem -> !parts.absences().hasRetired(problem))
+                        .toList(),
                 alarm -> started && current.settings().allows(alarm),
                 current.teamLabel(),
                 loop.now());

@@ -112,6 +112,15 @@ public final class RouteFacts {
                 .toList();
     }
 
+    /// Whether a route to a receiver names a critical severity.
+    boolean getsCriticalAlerts(String receiver) {
+        return byReceiver.getOrDefault(receiver, List.of()).stream()
+                .flatMap(route -> path(route).stream())
+                .filter(matcher -> matcher.name().equals(AlarmLabels.SEVERITY))
+                .flatMap(matcher -> namedValues(matcher).stream())
+                .anyMatch(value -> Severity.of(value) == Severity.CRITICAL);
+    }
+
     /// Whether a route selects its alerts by a label.
     boolean selectsBy(Route route, String label) {
         return AlarmLabels.names(path(route), label);

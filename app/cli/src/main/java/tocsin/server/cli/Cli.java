@@ -17,6 +17,7 @@ import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
 import tocsin.server.cli.cluster.ProblemsCommand;
+import tocsin.server.cli.cluster.RetireCommand;
 import tocsin.server.cli.cluster.SourcesCommand;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
@@ -114,6 +115,7 @@ public final class Cli {
                                             new RecurringDelete(g))),
                     entry("replay", Replay::new),
                     entry("restore", RestoreCommand::new),
+                    entry("retire", RetireCommand::new),
                     entry("rules", Cli::rules),
                     entry(
                             "shadow",

@@ -29,7 +29,8 @@ public final class CommandList {
                             "cluster",
                             "demo",
                             "problems",
-                            "restore"),
+                            "restore",
+                            "retire"),
                     new Topic("Switching from Alertmanager, and back", "export", "shadow"),
                     new Topic("Configuration", "config", "kubernetes", "rules"),
                     new Topic("Samples and queries", "promql", "query", "sources", "tsdb"));

@@ -101,7 +101,7 @@ public final class OtherSites implements Detector {
 
     @Override
     public List<Problem> find(Instant now) {
-        lastWrites.values().removeIf(now.minus(Problem.MAYBE_INTENDED)::isAfter);
+        lastWrites.values().removeIf(now.minus(Problem.RECENT)::isAfter);
         return lastWrites.keySet().stream()
                 .map(site ->
                         Problem.quiet(

@@ -17,6 +17,15 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /banner:
     get: {summary: Health warnings, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+    post:
+      summary: Retire the subject of a problem
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {id: {type: string}}}
+            example: {id: 3fa9c2d41b7e5a60}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /scope:
     post:
       summary: Pick the team that the console shows

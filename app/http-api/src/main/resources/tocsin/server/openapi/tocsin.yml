@@ -66,6 +66,12 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Problem"}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/problems/{id}/retire:
+    post:
+      summary: End the alarm about something that is gone on purpose
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Problem"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/sources:
     get:
       summary: List the senders of samples
@@ -762,6 +768,7 @@ components:
       type: object
       required: [kind, subject, since, state, summary, advice]
       properties:
+        id: {type: string, description: Only of a problem that can be retired}
         kind: {type: string}
         subject: {type: object, additionalProperties: {type: string}}
         since: {type: string}
@@ -782,7 +789,7 @@ components:
             properties:
               name: {type: string}
               labels: {type: object, additionalProperties: {type: string}}
-              state: {type: string, enum: [sending, waiting, silent, unwatched, excluded]}
+              state: {type: string, enum: [sending, waiting, silent, unwatched, excluded, retired]}
               lastSampleAt: {type: string, format: date-time}
               delaySeconds: {type: number}
               series: {type: integer}

@@ -6,6 +6,8 @@ import tocsin.alert.Alert;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.mesh.wire.Lane;
 import tocsin.pipeline.internal.problem.AlarmOutlet;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.rules.RuleGroupSpec;
@@ -39,6 +41,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -107,7 +110,8 @@ public final class Member {
                         pipeline, mesh, settings.externalUrl(), first.onCall(), environment);
         var alerts =
                 new RuleAlertSink(pipeline, config::own, environment.outputs(), this::sendAlarm);
-        alarms = ProblemsPart.outlet(config, pipeline, alerts, settings, environment);
+        Absences absences = ProblemsPart.absences(config, pipeline, mesh);
+        alarms = ProblemsPart.outlet(config, pipeline, alerts, absences, settings, environment);
         var storages =
                 new RoutedStorages(
                         store, queries, config::own, settings.externalUrl(), environment.clock());
@@ -124,7 +128,8 @@ public final class Member {
         }
         sources =
                 new SourcesPart(
-                        new SourcesPart.Joined(store, mesh, ingestion, pipeline, rules, alerts),
+                        new SourcesPart.Joined(
+                                store, mesh, ingestion, pipeline, rules, alerts, absences),
                         settings,
                         environment);
         memory = MemoryPart.start(store.store(), mesh.self(), alerts, environment);
@@ -133,7 +138,7 @@ public final class Member {
                 new ProblemsPart(
                         new ProblemsPart.Joined(
                                 config, store, mesh, ingestion, pipeline, onCall, rules, sources,
-                                teams, health),
+                                teams, health, absences),
                         alarms,
                         settings,
                         environment);
@@ -304,6 +309,11 @@ public final class Member {
     /// The time that this member uses, which may be its peers' and not the system's.
     public InstantSource clock() {
         return environment.clock();
+    }
+
+    /// Ends the alarm about something that is gone on purpose, on all members.
+    public CompletableFuture<Void> retire(Absence absence, String author) {
+        return problems.retire(absence, author);
     }
 
     public SourcesPart sources() {

@@ -23,6 +23,8 @@ import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.DeferredSchema;
 import tocsin.pipeline.internal.late.LateAlerts;
+import tocsin.problem.internal.AbsenceSchema;
+import tocsin.problem.internal.RetirementSchema;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
@@ -65,6 +67,7 @@ public final class DataFormat {
         maps.addAll(LateAlerts.schemas());
         maps.addAll(
                 List.of(
+                        new AbsenceSchema(),
                         new AckSchema(Duration.ZERO),
                         new AlertSchema(Duration.ZERO),
                         new ClaimSchema(),
@@ -88,6 +91,7 @@ public final class DataFormat {
                         new PauseSchema(),
                         new ReceiptSchema(),
                         new RecurringSchema(),
+                        new RetirementSchema(),
                         new SilenceSchema(Duration.ZERO),
                         new UptimeSchema(),
                         new VariablesSchema()));

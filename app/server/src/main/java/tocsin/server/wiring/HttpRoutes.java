@@ -472,7 +472,7 @@ record HttpRoutes(
     }
 
     private VisibleProblems problems() {
-        return new VisibleProblems(member::problems, routing());
+        return new VisibleProblems(member::problems, member::retire, routing());
     }
 
     private Optional<TeamPicker.Teams> teamNames() {

@@ -25,7 +25,9 @@ public record SourceReport(List<Source> sources, List<SourceProblem> problems) {
         /// It sends no `up` and is not expected, the timeout is off, or its silence needs no alert.
         UNWATCHED,
         /// No entry of `per_source` allows it.
-        EXCLUDED;
+        EXCLUDED,
+        /// A person has said that it is gone on purpose. It is watched again when it sends.
+        RETIRED;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);

@@ -123,7 +123,7 @@ public final class UserInterface {
         var render =
                 new Rendering(
                         assets,
-                        new Banner(ports.problems()),
+                        new Banner(ports.problems()::within),
                         picker,
                         editor.isPresent(),
                         () -> onCall.filter(OnCallPage.Ports::isConfigured).isPresent());
@@ -135,7 +135,7 @@ public final class UserInterface {
         return joined(
                 optional,
                 assets,
-                new BannerPage(render),
+                new BannerPage(ports.problems(), render),
                 new TeamNarrowing(picker),
                 new TeamChoicePage(picker, render),
                 new ApiPage(render),

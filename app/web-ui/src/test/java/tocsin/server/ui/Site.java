@@ -4,11 +4,14 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.MatcherParser;
 import tocsin.loop.LoopThread;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.ListedProblem;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeAckService;
@@ -45,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Serves all pages from fakes under the prefix `/bell`, and provides a client.
 public final class Site implements AutoCloseable {
@@ -53,6 +57,7 @@ public final class Site implements AutoCloseable {
             Route.tree(spec("team-x", List.of(), spec("pager", List.of("severity=critical"))));
 
     public final FakeAlerting alerting = new FakeAlerting();
+    final List<ListedProblem> problems = new CopyOnWriteArrayList<>();
     final FakeRules rules = new FakeRules();
     final List<Received> received = new ArrayList<>();
     private final FakeAckService acks = new FakeAckService(alerting);
@@ -128,9 +133,14 @@ public final class Site implements AutoCloseable {
                                         .join(),
                                 new NoTeams(),
                                 Optional::empty,
-                                _ -> List.of()),
+                                new VisibleProblems(() -> problems, this::retire, null)),
                         Optional.empty()));
         server = serving(pages);
+    }
+
+    private CompletableFuture<Void> retire(Absence absence, String author) {
+        problems.removeIf(each -> each.absence().equals(Optional.of(absence)));
+        return CompletableFuture.completedFuture(null);
     }
 
     private SilenceService silenceService() {

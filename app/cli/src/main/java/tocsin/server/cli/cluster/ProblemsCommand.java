@@ -45,10 +45,7 @@ public final class ProblemsCommand implements Callable<Integer> {
                             + "\n  "
                             + each.path("advice").asText()
                             + "\n");
-            // Members before 0.7.0 serve no manual.
-            if (each.has("manual")) {
-                out.print("  See " + globals.server().url(each.path("manual").asText()) + "\n");
-            }
+            out.print("  See " + globals.server().url(each.path("manual").asText()) + "\n");
         }
         return 0;
     }

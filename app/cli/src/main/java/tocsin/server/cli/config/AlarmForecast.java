@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Says who would hear of it if a receiver broke while nothing is muted. It asks the [AlarmRouter]
-/// that a server uses.
+/// Says who would hear of it if a receiver broke while nothing is muted, with all that share its
+/// endpoints. It asks the [AlarmRouter] that a server uses.
 final class AlarmForecast {
     private static final String ADVICE =
             "name another receiver in problems.last_resort of tocsin.yml";
@@ -33,6 +33,7 @@ final class AlarmForecast {
     private final Reach reach;
     private final ProblemSettings settings;
     private final Optional<String> teamLabel;
+    private final SharedEndpoints endpoints;
 
     /// What follows when a receiver loses an alert.
     ///
@@ -42,6 +43,7 @@ final class AlarmForecast {
     private AlarmForecast(JoinedFiles files) {
         routes = new RouteFacts(files.pipeline().route());
         reach = files.reach();
+        endpoints = new SharedEndpoints(files.pipeline().receivers());
         settings = files.settings().problems();
         teamLabel = files.settings().general().scopes().teamLabel();
     }
@@ -87,7 +89,7 @@ final class AlarmForecast {
                             + Problem.names(result.hearing().stream().map(Quoting::quote));
         } else if (result.stopsWatchdog()) {
             outcome = "Watchdog will stop";
-        } else if (settings.lastResort().isPresent()) {
+        } else if (settings.lastResort().isPresent() && !breaksLastResort(route.receiver())) {
             outcome =
                     "nobody will hear of it, because no other receiver may be woken for its alerts";
         } else {
@@ -99,7 +101,8 @@ final class AlarmForecast {
     private Set<String> unheard() {
         var unheard = new TreeSet<String>();
         for (Route route : routes.routes()) {
-            Optional<Labels> lost = routes.example(route).filter(AlarmLabels::isUrgent);
+            Optional<Labels> lost =
+                    routes.example(route).filter(router(Set.of(), Set.of())::isUrgent);
             if (lost.isPresent() && !reach.discards(route.receiver())) {
                 Result result = ifBroken(route.receiver(), lost.get());
                 if (isOn(result.kind()) && result.hearing().isEmpty() && !result.stopsWatchdog()) {
@@ -110,8 +113,21 @@ final class AlarmForecast {
         return unheard;
     }
 
+    private boolean breaksLastResort(String receiver) {
+        Set<Place> broken = endpoints.breakingWith(Audience.places(reach, receiver));
+        return settings.lastResort()
+                .filter(other -> !other.equals(receiver) && !reach.discards(other))
+                .filter(other -> !new Audience(reach, broken, Set.of()).works(other))
+                .isPresent();
+    }
+
     private boolean isOn(ProblemKind kind) {
         return settings.allows(kind.alarm().orElseThrow());
+    }
+
+    private AlarmRouter router(Set<Place> broken, Set<String> exhausted) {
+        return new AlarmRouter(
+                routes, new Audience(reach, broken, exhausted), settings, teamLabel, WATCHDOGS);
     }
 
     /// A receiver without integrations breaks when all its steps do.
@@ -127,10 +143,8 @@ final class AlarmForecast {
                 new Problem(kind, subject, Problem.State.FIRING, "", "")
                         .losing(Stream.of(lost))
                         .ownedBy(reach.scopeOf(receiver));
-        var audience =
-                new Audience(
-                        reach, Set.copyOf(places), places.isEmpty() ? Set.of(receiver) : Set.of());
-        var router = new AlarmRouter(routes, audience, settings, teamLabel, WATCHDOGS);
+        Set<Place> broken = endpoints.breakingWith(places);
+        AlarmRouter router = router(broken, places.isEmpty() ? Set.of(receiver) : Set.of());
         List<Labels> alarms = router.choose(problem, AlarmLabels.of(kind, problem.subject()));
         var hearing = new TreeSet<String>();
         alarms.forEach(alarm -> hearing.addAll(router.hearing(alarm)));
@@ -141,7 +155,7 @@ final class AlarmForecast {
                         .anyMatch(route -> route.receiver().equals(receiver));
         if (takesBrokenReceiver && !places.isEmpty()) {
             reach.others(receiver).stream()
-                    .filter(other -> !reach.discards(other))
+                    .filter(other -> !reach.discards(other) && router.audience().works(other))
                     .forEach(hearing::add);
         }
         boolean stopsWatchdog =

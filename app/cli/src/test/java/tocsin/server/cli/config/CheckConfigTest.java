@@ -101,6 +101,36 @@ final class CheckConfigTest {
         assertThat(CliRun.of("check", "config", own).err()).contains("--tocsin.config=");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    slack_configs: [{api_url_file: a}] | slack_configs: [{api_url_file: ./a}] | true
+                    slack_configs: [{api_url_file: a}] | slack_configs: [{api_url_file: b}] | false
+                    slack_configs: [{channel: a}] | slack_configs: [{channel: b}] | true
+                    slack_configs: [{}] | webhook_configs: [{url: 'http://chat.example/hook'}] | true
+                    email_configs: [{to: a@example.org}] | email_configs: [{to: b@example.org}] | true
+                    email_configs: [{to: a@example.org}] | email_configs: [{to: b@example.org, smarthost: 'other:25'}] | false
+                    telegram_configs: [{bot_token: a, chat_id: 1}] | telegram_configs: [{bot_token: a, chat_id: 2}] | true
+                    pagerduty_configs: [{routing_key: a}] | pagerduty_configs: [{routing_key: b}] | false
+                    """)
+    void integrationsWithOneEndpointBreakTogether(String loud, String quiet, boolean isShared) throws IOException {
+        Path routing =
+                Files.writeString(
+                        folder.resolve("alertmanager.yml"),
+                        """
+                        global: {slack_api_url: 'http://chat.example/hook', smtp_smarthost: 'mail:25', smtp_from: t@example.org}
+                        route:
+                          receiver: drop
+                          routes: [{matchers: [severity=critical], receiver: loud}, {matchers: [severity=warning], receiver: quiet}]
+                        receivers: [{name: drop}, {name: loud, %s}, {name: quiet, %s}]
+                        """
+                                .formatted(loud, quiet));
+        assertThat(CliRun.of("check-config", routing.toString()).out())
+                .contains("If the receiver \"loud\" breaks, " + (isShared ? "nobody will hear of it; name another" : "TocsinReceiverFailing will go to \"quiet\""));
+    }
+
     private CliRun checkProblems(String routes, String section, String... command)
             throws IOException {
         Path routing =
@@ -108,7 +138,7 @@ final class CheckConfigTest {
                         folder.resolve("alertmanager.yml"),
                         """
                         route: {receiver: chat, routes: [%s]}
-                        receivers: [{name: chat, webhook_configs: &hook [{url_file: absent}]}, {name: pager, webhook_configs: *hook}, {name: empty}]
+                        receivers: [{name: chat, webhook_configs: [{url_file: absent}]}, {name: pager, webhook_configs: [{url_file: missing}]}, {name: empty}]
                         """
                                 .formatted(routes));
         Path own = Files.writeString(folder.resolve("tocsin.yml"), "problems: {" + section + "}");

@@ -3,18 +3,25 @@ package tocsin.server.api.scopes;
 import com.google.common.base.Suppliers;
 
 import tocsin.labels.Scope;
+import tocsin.problem.internal.Absence;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
+import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.ProblemService;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// The problems that a scope sees: those with its label, and those of the receivers that only its
 /// alerts reach.
-public record VisibleProblems(Supplier<List<ListedProblem>> all, TeamRouting routing)
+public record VisibleProblems(
+        Supplier<List<ListedProblem>> all,
+        BiFunction<Absence, String, CompletableFuture<Void>> retirement,
+        TeamRouting routing)
         implements ProblemService {
     @Override
     public List<ListedProblem> within(Optional<Scope> scope) {
@@ -33,5 +40,17 @@ public record VisibleProblems(Supplier<List<ListedProblem>> all, TeamRouting rou
                             : scope.get().contains(problem.subject());
                 })
                 .toList();
+    }
+
+    @Override
+    public Optional<ListedProblem> retire(Optional<Scope> scope, String id, String author)
+            throws InterruptedException {
+        for (ListedProblem each : within(scope)) {
+            if (each.absence().isPresent() && each.absence().get().id().equals(id)) {
+                LoopCalls.await(retirement.apply(each.absence().get(), author));
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -3,11 +3,15 @@ package tocsin.server.api.tocsin;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 
+import tocsin.labels.Quoting;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
+import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
@@ -16,6 +20,7 @@ import tocsin.server.http.Scoping;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /// `/api/tocsin/v1/problems`: what is wrong now.
 @Path("/api/tocsin/v1/problems")
@@ -39,9 +44,27 @@ public final class ProblemsResource {
         });
     }
 
+    @POST
+    @Path("{id}/retire")
+    public Response retire(@PathParam("id") String id) throws InterruptedException {
+        Optional<ListedProblem> retired =
+                problems.retire(RequestScope.current(), id, Caller.current().name());
+        if (retired.isEmpty()) {
+            throw JsonAnswer.refused(
+                    404,
+                    "no problem has the ID "
+                            + Quoting.quote(id)
+                            + "; it may have ended. `tocsin problems` lists the current ones");
+        }
+        return JsonAnswer.of(json -> write(json, retired.get()));
+    }
+
     private static void write(JsonGenerator json, ListedProblem listed) throws IOException {
         Problem problem = listed.problem();
         json.writeStartObject();
+        if (listed.absence().isPresent()) {
+            json.writeStringField("id", listed.absence().get().id());
+        }
         json.writeStringField("kind", problem.kind().word());
         SourcesResource.write(json, "subject", problem.subject());
         json.writeStringField("since", listed.since().truncatedTo(ChronoUnit.SECONDS).toString());

@@ -1,6 +1,8 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.Problem.State;
@@ -14,7 +16,10 @@ import java.util.Optional;
 /// Finds unreachable peers. One raises an alert if it has vanished without leaving, or runs and
 /// cannot be reached. An address that never answered may be left over from scaling down.
 final class LostPeers implements Detector {
+    private static final String PEERS = "peers";
+
     private final MeshPart mesh;
+    private final Absences absences;
     private final boolean areListed;
     private Count previous = new Count(0, 0);
 
@@ -27,7 +32,8 @@ final class LostPeers implements Detector {
     private record Count(int live, int missing) {}
 
     /// @param areListed whether `--cluster.peer` says that peers are expected
-    LostPeers(MeshPart mesh, boolean areListed) {
+    LostPeers(MeshPart mesh, Absences absences, boolean areListed) {
+        this.absences = absences;
         this.mesh = mesh;
         this.areListed = areListed;
     }
@@ -41,6 +47,13 @@ final class LostPeers implements Detector {
             normalAt = now;
         }
         previous = count;
+        if (!areListed) {
+            Optional<Absence> absence = unlistedLoss(count, hasVanished);
+            if (absence.isPresent()) {
+                String advice = "Check the members that `tocsin cluster show` lacks.";
+                return List.of(absence.get().problem(ProblemKind.PEER_LOST, State.FIRING, advice));
+            }
+        }
         if (count.missing() == 0) {
             return List.of();
         }
@@ -48,9 +61,7 @@ final class LostPeers implements Detector {
                 mesh.reachability().unreachable().stream().findFirst().map(peer -> peer.message());
         hasLost |= hasVanished;
         State state;
-        if (cause.isPresent()
-                || (hasVanished
-                        && (areListed || normalAt.plus(Problem.MAYBE_INTENDED).isAfter(now)))) {
+        if (cause.isPresent() || (hasVanished && areListed)) {
             state = State.FIRING;
         } else {
             // After a restart, only an alert that still fires says that the peer is needed.
@@ -61,11 +72,42 @@ final class LostPeers implements Detector {
                         ProblemKind.PEER_LOST,
                         Labels.EMPTY,
                         state,
-                        "Cluster degraded: %d member%s unreachable"
-                                .formatted(count.missing(), count.missing() == 1 ? "" : "s"),
+                        summary(count),
                         cause.orElse(
                                         "Check the members that `tocsin cluster show` lacks. If one"
                                             + " is gone for good, remove it from --cluster.peer")
                                 + "."));
+    }
+
+    private static String summary(Count count) {
+        return "Cluster degraded: %d member%s unreachable"
+                .formatted(count.missing(), count.missing() == 1 ? "" : "s");
+    }
+
+    /// No flag says how many peers this member should have, so it expects as many as it had.
+    private Optional<Absence> unlistedLoss(Count count, boolean hasVanished) {
+        if (hasVanished) {
+            Labels expected = Labels.of(PEERS, String.valueOf(normal.live()));
+            Absence absence =
+                    Absence.of(
+                                    ProblemKind.PEER_LOST,
+                                    Labels.EMPTY,
+                                    normalAt,
+                                    expected,
+                                    summary(count))
+                            .seenBy(absences.self());
+            absences.add(absence);
+            if (absences.isRetired(absence)) {
+                normal = count;
+                absences.end(absence);
+            }
+        }
+        for (Absence absence : absences.open(ProblemKind.PEER_LOST)) {
+            if (count.live() < Integer.parseInt(absence.evidence().get(PEERS))) {
+                return Optional.of(absence);
+            }
+            absences.end(absence);
+        }
+        return Optional.empty();
     }
 }

@@ -30,7 +30,7 @@ final class LostState implements Detector {
     @Override
     public List<Problem> find(Instant now) {
         hasMetPeer |= !mesh.peers().isEmpty();
-        Instant recently = now.minus(Problem.MAYBE_INTENDED);
+        Instant recently = now.minus(Problem.RECENT);
         if (mesh.hasLostRecords() && !hasMetPeer && started.isAfter(recently)) {
             return problem(State.FIRING, "some of its state, such as silences or stored rules");
         }

@@ -3,6 +3,8 @@ package tocsin.server.member.problems;
 import tocsin.loop.EventLoop;
 import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.pipeline.internal.problem.ProblemMonitor;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
 import tocsin.problem.internal.ListedProblem;
@@ -30,6 +32,7 @@ import tocsin.server.teams.TeamStatus;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Wires the list of problems. The pipeline's detectors run on its loop, and the others on a thread
@@ -52,7 +55,8 @@ public final class ProblemsPart {
             RulesPart rules,
             SourcesPart sources,
             TeamStatus teams,
-            MemberHealth health) {}
+            MemberHealth health,
+            Absences absences) {}
 
     public ProblemsPart(
             Joined with, AlarmOutlet alarms, MemberSettings settings, Environment environment) {
@@ -67,11 +71,21 @@ public final class ProblemsPart {
                         new CpuShortage(loop, environment::cpuLimit));
     }
 
+    /// Opens the memory of what is gone, which some components need before this part exists.
+    public static Absences absences(
+            ActiveConfiguration config, PipelinePart pipeline, MeshPart mesh) {
+        EventLoop loop = pipeline.loop();
+        return loop.ask(() ->
+                        new Absences(mesh.replication(), loop, mesh.self(), config::teamLabel))
+                .join();
+    }
+
     /// Creates the outlet of alarms, which some components need before this part exists.
     public static AlarmOutlet outlet(
             ActiveConfiguration config,
             PipelinePart pipeline,
             AlertSink alerts,
+            Absences absences,
             MemberSettings settings,
             Environment environment) {
         return new AlarmOutlet(
@@ -80,6 +94,7 @@ public final class ProblemsPart {
                         pipeline.pipeline(),
                         pipeline.onCallHost(),
                         pipeline.modes(),
+                        absences,
                         alerts::accept,
                         alarms -> environment.outputs().alertmanagers().accept(alarms),
                         settings.externalUrl()),
@@ -131,6 +146,11 @@ public final class ProblemsPart {
         return monitor.current();
     }
 
+    /// Ends an absence on all members.
+    public CompletableFuture<Void> retire(Absence absence, String author) {
+        return loop.ask(() -> monitor.retire(absence, author)).thenCompose(written -> written);
+    }
+
     public void postRefused(String address, String status) {
         monitor.postRefused(address, status);
     }
@@ -138,9 +158,10 @@ public final class ProblemsPart {
     private List<Detector> withAlerts() {
         return List.of(
                 new FailingRules(with.rules(), with.config()),
-                new RemovedRules(with.config()),
-                new StoppedSenders(with.store().store(), with.pipeline(), with.config()),
-                new LostPeers(with.mesh(), !settings.cluster().peers().isEmpty()),
+                new RemovedRules(with.config(), with.absences()),
+                new StoppedSenders(
+                        with.store().store(), with.pipeline(), with.config(), with.absences()),
+                new LostPeers(with.mesh(), with.absences(), !settings.cluster().peers().isEmpty()),
                 new MachineFaults(with.mesh(), with.health()),
                 new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
                 _ -> loop.ask(with.onCall()::problems).get());

@@ -1,6 +1,8 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Detectors;
 import tocsin.problem.internal.Problem;
@@ -15,9 +17,11 @@ import java.util.Optional;
 /// paused, in shadow mode or stored in the cluster show that the change was meant.
 final class RemovedRules implements Detector {
     private final ActiveConfiguration config;
+    private final Absences absences;
     private Optional<Instant> lastSeen = Optional.empty();
 
-    RemovedRules(ActiveConfiguration config) {
+    RemovedRules(ActiveConfiguration config, Absences absences) {
+        this.absences = absences;
         this.config = config;
     }
 
@@ -31,19 +35,27 @@ final class RemovedRules implements Detector {
                 // A reload replaces the files a moment before the rules in force.
                 lastSeen = lastSeen.filter(now.minus(Detectors.INTERVAL.multipliedBy(2))::isBefore);
             }
+            absences.open(ProblemKind.RULES_REMOVED).forEach(absences::end);
             return List.of();
         }
-        return lastSeen
-                .filter(now.minus(Problem.MAYBE_INTENDED)::isBefore)
-                .map(_ ->
-                        new Problem(
+        if (lastSeen.isPresent()) {
+            String cause = "A reload has removed all rules, and resolved their alerts";
+            absences.add(
+                    Absence.of(
+                                    ProblemKind.RULES_REMOVED,
+                                    Labels.EMPTY,
+                                    lastSeen.get(),
+                                    Labels.EMPTY,
+                                    cause)
+                            .seenBy(absences.self()));
+            lastSeen = Optional.empty();
+        }
+        return absences.open(ProblemKind.RULES_REMOVED).stream()
+                .map(absence ->
+                        absence.problem(
                                 ProblemKind.RULES_REMOVED,
-                                Labels.EMPTY,
                                 Problem.State.FIRING,
-                                "A reload has removed all rules, and resolved their alerts",
-                                "Restore the rule files, and reload. This alert will end within an"
-                                        + " hour even if you do not."))
-                .stream()
+                                "Restore the rule files, and reload."))
                 .toList();
     }
 }

@@ -5,7 +5,8 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.SourceSeries;
 import tocsin.rules.AlertSink;
 import tocsin.server.sources.SourceReport;
@@ -52,31 +53,47 @@ final class SilentSourceAlerts {
         this.link = externalUrl + "/sources";
     }
 
+    /// A source's silence since its last sample.
+    static Absence absence(Labels source, Instant lastSample) {
+        return Absence.of(
+                ProblemKind.SOURCE_SILENT,
+                source,
+                lastSample,
+                Labels.EMPTY,
+                summary(source, Optional.of(lastSample)));
+    }
+
+    private static String summary(Labels source, Optional<Instant> lastSample) {
+        String subject =
+                source.isEmpty()
+                        ? "No sender has sent samples"
+                        : "The source " + SourceReport.nameOf(source) + " has sent no samples";
+        return subject + lastSample.map(at -> " since " + text(at)).orElse("") + ".";
+    }
+
+    private static String text(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
     /// The alert about a source.
-    Alert of(Labels source, Optional<Instant> lastSample, Instant now) {
-        Optional<String> time = lastSample.map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString());
-        String summary =
-                (source.isEmpty()
-                                ? "No sender has sent samples"
-                                : "The source "
-                                        + SourceReport.nameOf(source)
-                                        + " has sent no samples")
-                        + time.map(at -> " since " + at).orElse("")
-                        + ".";
+    ///
+    /// @param isExpected whether `expect` lists it, so that only a reload retires it
+    Alert of(Labels source, Optional<Instant> lastSample, boolean isExpected, Instant now) {
+        String remedy =
+                isExpected
+                        ? "If it is gone for good, remove it from expect in evaluation.per_source."
+                        : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
         return new Alert(
                 source.with(Labels.ALERT_NAME, NAME).with("severity", "critical"),
                 Labels.of(
                         "summary",
-                        summary,
+                        summary(source, lastSample),
                         "description",
                         "Rules cannot detect problems there, and firing alerts will resolve for"
-                            + " lack of samples. Check the Prometheus and its remote write. If it"
-                            + " is gone for good, "
-                                + (source.isEmpty()
-                                        ? "remove the rules that read its samples."
-                                        : "exclude it in evaluation.per_source."),
+                                + " lack of samples. Check the Prometheus and its remote write. "
+                                + remedy,
                         LAST_SAMPLE,
-                        time.orElse("unknown")),
+                        lastSample.map(SilentSourceAlerts::text).orElse("unknown")),
                 now,
                 now.plus(LIFETIME),
                 now,
@@ -93,10 +110,6 @@ final class SilentSourceAlerts {
         return firing.containsKey(source);
     }
 
-    Optional<Instant> firingSince(Labels source) {
-        return Optional.ofNullable(firing.get(source)).map(Alert::startsAt);
-    }
-
     /// The last sample before a source fell silent, to the second.
     Optional<Instant> lastSample(Labels source) {
         try {
@@ -110,11 +123,12 @@ final class SilentSourceAlerts {
     /// Continues an alert from before this member started.
     void restore(Labels source, Alert stored) {
         firing.put(
-                source, stored.labelled(of(source, Optional.empty(), stored.startsAt()).labels()));
+                source,
+                stored.labelled(of(source, Optional.empty(), false, stored.startsAt()).labels()));
     }
 
     /// Raises the alert, or keeps it firing.
-    void silent(Labels source, Optional<Instant> lastSample, Instant now) {
+    void silent(Labels source, Optional<Instant> lastSample, boolean isExpected, Instant now) {
         ending.remove(source);
         if (firing.containsKey(source)) {
             renew(source, RENEWAL, now);
@@ -124,7 +138,7 @@ final class SilentSourceAlerts {
             LOG.atWarn()
                     .addKeyValue("sender", SourceReport.nameOf(source))
                     .log("A source has stopped sending samples");
-            send(source, of(source, lastSample, now));
+            send(source, of(source, lastSample, isExpected, now));
         }
     }
 
@@ -144,26 +158,6 @@ final class SilentSourceAlerts {
     private void send(Labels source, Alert alert) {
         firing.put(source, alert);
         sink.acceptAlarm(alert);
-    }
-
-    /// Resolves the alert of a source that is not back, once `wait` has passed.
-    void retired(Labels source, Duration wait, Instant now) {
-        if (!ending.containsKey(source)) {
-            firing.computeIfPresent(source, (_, alert) -> stoppedWaiting(alert));
-        }
-        ended(source, Duration.ZERO, wait, now);
-    }
-
-    private static Alert stoppedWaiting(Alert alert) {
-        Labels text = alert.annotations();
-        return new Alert(
-                alert.labels(),
-                text.with("summary", Problem.stoppedWaiting(text.get("summary"))),
-                alert.startsAt(),
-                alert.endsAt(),
-                alert.updatedAt(),
-                alert.generatorUrl(),
-                false);
     }
 
     /// Resolves the alert once the source has caught up and `wait` has passed. It is not renewed

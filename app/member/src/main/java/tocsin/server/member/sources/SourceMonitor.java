@@ -4,6 +4,9 @@ import tocsin.config.TocsinFile;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
@@ -24,12 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides which sources are silent. Every member does so by itself, from its stored samples.
 ///
 /// A source is watched if it has sent `up` or is expected. It is silent once this member has been
 /// able to receive for the whole timeout, and has got no newer sample. [#needsAlert] says which
-/// silences are reported. The alert goes on when the store has forgotten the source.
+/// silences are reported. The alert goes on when the store has forgotten the source, until the
+/// source returns or is retired.
 ///
 /// One thread calls [#check]; any may read the results.
 final class SourceMonitor {
@@ -39,13 +45,14 @@ final class SourceMonitor {
     /// The longest time for which the alert outlasts its cause.
     private static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
-    /// With the timeout and [#MAX_WAIT], this is under an hour.
-    private static final Duration GONE_AFTER = Duration.ofMinutes(50);
+    /// Within this time, all members have removed the rules of a retired source.
+    private static final Duration RETIREMENT = Duration.ofSeconds(90);
 
     private static final int MAX_EXCLUDED = 50;
 
     private final LocalStore store;
     private final SilentSourceAlerts alerts;
+    private final Absences absences;
     private final Duration retained;
     private final SourceReaders readers;
 
@@ -56,6 +63,9 @@ final class SourceMonitor {
 
     /// The sources with an alert that this process has watched.
     private final Set<Labels> watched = new HashSet<>();
+
+    /// By source, as they were at the start of the check.
+    private Map<Labels, Absence> absent = Map.of();
 
     private Instant checkedAt = Instant.EPOCH;
     private Instant listeningSince = Instant.EPOCH;
@@ -82,10 +92,15 @@ final class SourceMonitor {
 
     /// @param retention that of the store
     SourceMonitor(
-            LocalStore store, SilentSourceAlerts alerts, Duration retention, ParserOptions syntax) {
+            LocalStore store,
+            SilentSourceAlerts alerts,
+            Absences absences,
+            Duration retention,
+            ParserOptions syntax) {
         this.readers = new SourceReaders(store, syntax);
         this.store = store;
         this.alerts = alerts;
+        this.absences = absences;
         this.retained =
                 (retention.isPositive()
                                 ? Collections.min(List.of(retention, Sources.MEMORY))
@@ -105,6 +120,9 @@ final class SourceMonitor {
 
     /// Blocks.
     void check(Situation at) throws SourceException {
+        absent =
+                absences.open(ProblemKind.SOURCE_SILENT).stream()
+                        .collect(Collectors.toMap(Absence::subject, each -> each));
         follow(at);
         for (SourceActivity activity : followed.values()) {
             activity.update(at.now().toEpochMilli());
@@ -121,6 +139,32 @@ final class SourceMonitor {
         }
         statuses = next;
         endRetired(at);
+        endAbsences();
+    }
+
+    private void endAbsences() {
+        for (Absence absence : absent.values()) {
+            if (!hasState(absence.subject(), State.SILENT, State.WAITING, State.RETIRED)) {
+                absences.end(absence);
+            }
+        }
+        for (Absence absence : absences.retired(ProblemKind.SOURCE_SILENT)) {
+            if (hasState(absence.subject(), State.SENDING, State.SILENT)) {
+                absences.end(absence);
+            }
+        }
+    }
+
+    private boolean hasState(Labels source, State... states) {
+        Status status = statuses.get(source);
+        return status != null && List.of(states).contains(status.state());
+    }
+
+    /// What is known of a source's last sample once the store has forgotten it.
+    private Optional<Instant> rememberedSample(Labels source) {
+        return Optional.ofNullable(absent.get(source))
+                .map(Absence::lastSeen)
+                .or(() -> alerts.lastSample(source));
     }
 
     /// The alerts that this one inhibits end at once only if all members have reloaded. Those of a
@@ -128,14 +172,13 @@ final class SourceMonitor {
     private void endRetired(Situation at) {
         watched.retainAll(alerts.sources());
         for (Labels source : alerts.sources()) {
-            Status status = statuses.get(source);
-            if (status != null
-                    && status.state() != State.EXCLUDED
-                    && status.state() != State.UNWATCHED) {
+            if (hasState(source, State.SENDING, State.WAITING, State.SILENT)) {
                 watched.add(source);
+            } else if (hasState(source, State.RETIRED)) {
+                alerts.ended(source, Duration.ZERO, RETIREMENT, at.now());
             } else {
                 boolean haveEnded = watched.contains(source) && at.peersAgree().getAsBoolean();
-                alerts.retired(source, haveEnded ? Duration.ZERO : MAX_WAIT, at.now());
+                alerts.ended(source, Duration.ZERO, haveEnded ? Duration.ZERO : MAX_WAIT, at.now());
             }
         }
     }
@@ -146,7 +189,7 @@ final class SourceMonitor {
             wanted.add(Labels.EMPTY);
         }
         at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
-        alerts.sources().stream()
+        Stream.concat(alerts.sources().stream(), absent.keySet().stream())
                 .filter(source -> hasOutlastedItsSamples(source, at))
                 .forEach(wanted::add);
         followed.forEach((source, activity) -> {
@@ -164,7 +207,7 @@ final class SourceMonitor {
     /// still copying its peers' samples cannot tell.
     private boolean hasOutlastedItsSamples(Labels source, Situation at) {
         return at.config().settings().perSource().stream().anyMatch(entry -> entry.allows(source))
-                && alerts.lastSample(source)
+                && rememberedSample(source)
                         .filter(last ->
                                 at.completeSince() > last.toEpochMilli()
                                         || last.plus(retained).isBefore(at.now()))
@@ -189,11 +232,14 @@ final class SourceMonitor {
         Instant now = at.now();
         boolean isWatched =
                 !setting.isOff()
-                        && (activity.hasUp() || alerts.isFiring(source) || isExpected(source, at));
+                        && (activity.hasUp()
+                                || alerts.isFiring(source)
+                                || absent.containsKey(source)
+                                || isExpected(source, at));
         if ((isWatched || !source.isEmpty()) && isOverdue(activity, setting, now)) {
             activity.scan(at.found().written(), now.toEpochMilli());
         }
-        Optional<Instant> last = activity.lastSample().or(() -> alerts.lastSample(source));
+        Optional<Instant> last = activity.lastSample().or(() -> rememberedSample(source));
         if (at.found().excluded().containsKey(source)) {
             return new Status(State.EXCLUDED, Liveness.UNKNOWN, last, activity.delay());
         }
@@ -210,6 +256,14 @@ final class SourceMonitor {
             }
             return new Status(State.SENDING, Liveness.ALIVE, last, activity.delay());
         }
+        boolean isExpected = isExpected(source, at);
+        Optional<Absence> absence =
+                isExpected
+                        ? Optional.empty()
+                        : last.map(time -> SilentSourceAlerts.absence(source, time));
+        if (absence.isPresent() && absences.isRetired(absence.get())) {
+            return new Status(State.RETIRED, Liveness.DEAD, last, activity.delay());
+        }
         Duration quiet =
                 Duration.between(Collections.max(List.of(activity.heardAt(), listeningSince)), now);
         if (quiet.compareTo(timeout(activity, setting)) < 0) {
@@ -222,7 +276,10 @@ final class SourceMonitor {
         }
         boolean needsAlert = needsAlert(source, activity, last.orElse(now), at);
         if (needsAlert) {
-            alerts.silent(source, last, now);
+            alerts.silent(source, last, isExpected, now);
+            if (alerts.isFiring(source)) {
+                absence.ifPresent(absences::add);
+            }
         }
         boolean isDead = last.filter(now.minus(setting.ofWatchdog())::isBefore).isEmpty();
         return new Status(
@@ -237,35 +294,23 @@ final class SourceMonitor {
                 .anyMatch(entry -> entry.expected().contains(source));
     }
 
-    /// A silence matters if a live rule reads the source. Unless the source is expected, it may be
-    /// gone on purpose: one of several is reported only for a while, and one that an earlier
-    /// process left unreported stays so.
+    /// A silence matters if a live rule reads the source. Unless the source is expected, one that
+    /// an earlier process left unreported stays so.
     private boolean needsAlert(Labels source, SourceActivity activity, Instant last, Situation at)
             throws SourceException {
         if (isExpected(source, at)) {
             return at.found().files().getOrDefault(source, Set.of()).isEmpty()
                     || readers.isRead(source, last, at);
         }
-        Optional<Instant> firing = alerts.firingSince(source);
         Duration timeout = timeout(activity, at.config().settings().sourceTimeout());
-        boolean isGone =
-                !source.isEmpty()
-                        && firing.orElse(activity.heardAt().plus(timeout))
-                                .plus(GONE_AFTER)
-                                .isBefore(at.now())
-                        && anotherSourceLives(activity, timeout);
         // Only the member's own pipeline remembers an alert across a restart.
         boolean wasUnreported =
-                firing.isEmpty()
+                !alerts.isFiring(source)
+                        && !absent.containsKey(source)
                         && activity.delay().isEmpty()
                         && at.config().own().outgoing().alerting().ownPipeline()
                         && activity.wasRunningAfter(last.plus(timeout.multipliedBy(2)));
-        return !isGone && !wasUnreported && readers.isRead(source, last, at);
-    }
-
-    private boolean anotherSourceLives(SourceActivity silent, Duration timeout) {
-        Instant overdueAt = silent.heardAt().plus(timeout);
-        return followed.values().stream().anyMatch(other -> other.heardAt().isAfter(overdueAt));
+        return !wasUnreported && readers.isRead(source, last, at);
     }
 
     /// Until a sample has been seen to arrive, only the age of the newest one is known.

@@ -11,6 +11,7 @@ import tocsin.config.Storages;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.ExporterLabels;
@@ -19,6 +20,7 @@ import tocsin.rules.AlertSink;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
@@ -34,6 +36,7 @@ import tocsin.storage.local.LocalStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +67,8 @@ public final class SourcesPart {
             SampleCoverage coverage,
             PipelinePart pipeline,
             RulesPart rules,
-            AlertSink alerts) {}
+            AlertSink alerts,
+            Absences absences) {}
 
     private record Searched(Configuration config, Sources.Found found) {}
 
@@ -79,6 +83,7 @@ public final class SourcesPart {
                 new SourceMonitor(
                         store,
                         alerts,
+                        with.absences(),
                         settings.store().retention(),
                         settings.query().promql().syntax());
         problems = new SourceProblems(store);
@@ -101,7 +106,23 @@ public final class SourcesPart {
         Sources.Found found = sources.found();
         with.store().sources().use(found.exporters(), found.copiedGroups());
         searched = Optional.of(new Searched(config, found));
-        return groups;
+        return withoutRetired(groups, config);
+    }
+
+    /// The rules on absence of a retired source would page once its alarm no longer inhibits them.
+    private List<RuleGroupSpec> withoutRetired(List<RuleGroupSpec> groups, Configuration config) {
+        var retired = new HashSet<Labels>();
+        with.absences()
+                .retired(ProblemKind.SOURCE_SILENT)
+                .forEach(each -> retired.add(each.subject()));
+        retired.remove(Labels.EMPTY);
+        config.settings().perSource().forEach(entry -> entry.expected().forEach(retired::remove));
+        if (retired.isEmpty()) {
+            return groups;
+        }
+        return groups.stream()
+                .filter(group -> !retired.contains(SourceGroups.sourceOf(group)))
+                .toList();
     }
 
     /// Begins to check the sources, after the first search.
@@ -151,7 +172,10 @@ public final class SourcesPart {
                                                     config.own(),
                                                     List.of(
                                                             alerts.of(
-                                                                    source, Optional.empty(), now)))
+                                                                    source,
+                                                                    Optional.empty(),
+                                                                    false,
+                                                                    now)))
                                             .stream()
                                             .anyMatch(sent -> sent.labels().equals(alert.labels())))
                     .findFirst()

@@ -4,11 +4,14 @@ import tocsin.alert.Alert;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.labels.Labels;
 import tocsin.pipeline.internal.problem.DeadSenders;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Detector;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.Problem.State;
 import tocsin.problem.internal.ProblemKind;
+import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -47,20 +50,39 @@ public final class StoppedSenders implements Detector {
     /// The ended alerts that are compared with all targets, for each batch.
     private static final int MAX_ALERTS = 200;
 
+    /// The targets of a batch by which its return is recognized.
+    private static final int MAX_REMEMBERED = 50;
+
+    /// In the evidence of an absence, this says that no other sender has the same labels.
+    private static final String UNIQUE = "unique";
+
+    /// Later, the samples that show when a series began may have been deleted.
+    private static final Duration RENAMING = Duration.ofDays(1);
+
     private static final List<String> TARGET = List.of("job", "instance");
 
     private final SeriesSource.Selector up;
     private final PipelinePart pipeline;
     private final ActiveConfiguration config;
+    private final Absences absences;
     private final SampleBuffer buffer = new SampleBuffer();
 
     /// The last samples of the batches at the previous search. A sender that only lags has advanced
     /// since.
     private Set<Instant> previous = Set.of();
 
-    private record Target(SeriesSource.Series series, Labels labels, Instant last) {}
+    private record Target(SeriesSource.Series series, Labels labels, Instant last) {
+        String address() {
+            return labels.retain(TARGET).toString();
+        }
+    }
 
-    public StoppedSenders(SeriesSource store, PipelinePart pipeline, ActiveConfiguration config) {
+    public StoppedSenders(
+            SeriesSource store,
+            PipelinePart pipeline,
+            ActiveConfiguration config,
+            Absences absences) {
+        this.absences = absences;
         this.up = store.prepare(List.of(SourceActivity.UP));
         this.pipeline = pipeline;
         this.config = config;
@@ -80,7 +102,7 @@ public final class StoppedSenders implements Detector {
         }
         var stopped = new ArrayList<Target>();
         var others = new ArrayList<Target>();
-        long from = now.minus(Problem.MAYBE_INTENDED).minus(TOGETHER).toEpochMilli();
+        long from = now.minus(Absence.NEWS).minus(TOGETHER).toEpochMilli();
         for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
             Optional<Instant> last =
                     SourceActivity.isOwn(series.labels())
@@ -96,15 +118,19 @@ public final class StoppedSenders implements Detector {
                         .add(target);
             }
         }
+        for (Absence absence : absences.open(ProblemKind.SAMPLES_STOPPED)) {
+            if (isBack(absence, stopped, now) || isBack(absence, others, now)) {
+                absences.end(absence);
+            }
+        }
         // If all have stopped, the source is silent.
-        List<List<Target>> batches =
-                stopped.isEmpty() || others.isEmpty()
-                        ? List.of()
-                        : batches(withoutRenamed(stopped, others));
-        if (batches.isEmpty()) {
+        if (!stopped.isEmpty() && !others.isEmpty()) {
+            remember(batches(withoutRenamed(stopped, others)), others, current, now);
+        }
+        List<Absence> open = absences.open(ProblemKind.SAMPLES_STOPPED);
+        if (open.isEmpty()) {
             return List.of();
         }
-        List<Alert> ended = endedAlerts(current, now);
         DeadSenders reported =
                 pipeline.loop()
                         .ask(() ->
@@ -113,18 +139,51 @@ public final class StoppedSenders implements Detector {
                                         pipeline.pipeline().views(),
                                         config.teamLabel()))
                         .get();
-        var found = new HashMap<Labels, Problem>();
+        return open.stream().map(absence -> problem(absence, reported)).toList();
+    }
+
+    private void remember(
+            List<List<Target>> batches, List<Target> others, Configuration current, Instant now)
+            throws InterruptedException, ExecutionException {
+        List<Alert> ended = batches.isEmpty() ? List.of() : endedAlerts(current, now);
         for (List<Target> batch : batches) {
-            Instant end = batch.getFirst().last().plus(Problem.MAYBE_INTENDED);
-            if (end.isAfter(now)) {
-                problem(batch, others, ended, reported)
-                        .ifPresent(each ->
-                                found.putIfAbsent(each.subject(), each.reportedUntil(end, now)));
+            Instant last = batch.getFirst().last();
+            if (previous.contains(last) && last.plus(Absence.NEWS).isAfter(now)) {
+                absence(batch, others, ended).ifPresent(absences::add);
             }
         }
         previous =
                 batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
-        return List.copyOf(found.values());
+    }
+
+    /// Whether one of these targets shows that the sender goes on, under the same or other labels.
+    private boolean isBack(Absence absence, List<Target> targets, Instant now)
+            throws SourceException {
+        for (Target target : targets) {
+            if (!target.last().isAfter(absence.lastSeen())) {
+                continue;
+            }
+            boolean wasItsTarget = absence.evidence().has(target.address());
+            if (SourceSeries.hasLabels(target.labels(), absence.subject())) {
+                if (wasItsTarget || absence.evidence().has(UNIQUE)) {
+                    return true;
+                }
+            } else if (wasItsTarget
+                    && absence.lastSeen().plus(RENAMING).isAfter(now)
+                    && lastSample(target.series(), absence.lastSeen()).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Problem problem(Absence absence, DeadSenders reported) {
+        boolean isReported = reported.includes(absence.subject(), absence.lastSeen());
+        String example = absence.evidence().without(List.of(UNIQUE)).name(0);
+        return absence.problem(
+                ProblemKind.SAMPLES_STOPPED,
+                isReported ? State.PENDING : State.FIRING,
+                "Check the Prometheus that scrapes " + example + ".");
     }
 
     private Optional<Instant> lastSample(SeriesSource.Series series, Instant until)
@@ -196,8 +255,7 @@ public final class StoppedSenders implements Detector {
                 .toList();
     }
 
-    private Optional<Problem> problem(
-            List<Target> batch, List<Target> others, List<Alert> ended, DeadSenders reported) {
+    private Optional<Absence> absence(List<Target> batch, List<Target> others, List<Alert> ended) {
         Instant last = batch.getFirst().last();
         Labels first = AlarmLabels.withoutReplica(batch.getFirst().labels());
         Labels sender =
@@ -206,8 +264,9 @@ public final class StoppedSenders implements Detector {
                                 batch.stream()
                                         .allMatch(each ->
                                                 each.labels().get(name).equals(first.get(name))));
+        boolean isUnique = inCommon(sender, others) < sender.size();
         // A Prometheus that restarts without a target writes no stale marker for it.
-        if (batch.size() == 1 && inCommon(sender, others) == sender.size()) {
+        if (batch.size() == 1 && !isUnique) {
             return Optional.empty();
         }
         List<Alert> lost =
@@ -220,24 +279,22 @@ public final class StoppedSenders implements Detector {
                         .filter(alert ->
                                 inCommon(alert.labels(), batch) > inCommon(alert.labels(), others))
                         .toList();
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Problem(
-                                ProblemKind.SAMPLES_STOPPED,
-                                sender,
-                                previous.contains(last) && !reported.includes(sender, last)
-                                        ? State.FIRING
-                                        : State.PENDING,
-                                "Alerts have ended only because the samples of %d target(s)%s stopped at %s"
-                                        .formatted(
-                                                batch.size(),
-                                                sender.isEmpty() ? "" : " with " + sender,
-                                                last.truncatedTo(ChronoUnit.SECONDS)),
-                                "Check the Prometheus that scrapes "
-                                        + batch.getFirst().labels().retain(TARGET)
-                                        + ". This alert will end within an hour even if it stays"
-                                        + " away."));
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        var evidence = new HashMap<String, String>();
+        batch.stream().limit(MAX_REMEMBERED).forEach(each -> evidence.put(each.address(), "true"));
+        if (isUnique) {
+            evidence.put(UNIQUE, "true");
+        }
+        String cause =
+                "Alerts have ended only because the samples of %d target(s)%s stopped at %s"
+                        .formatted(
+                                batch.size(),
+                                sender.isEmpty() ? "" : " with " + sender,
+                                last.truncatedTo(ChronoUnit.SECONDS));
+        return Optional.of(
+                Absence.of(ProblemKind.SAMPLES_STOPPED, sender, last, Labels.of(evidence), cause));
     }
 
     /// The most labels that one of the targets has in common with these.

@@ -1,7 +1,7 @@
 /// Follows the senders of samples, and raises an alert when one falls silent.
 ///
-/// Each member derives the state of sources from its samples and its configuration. Nothing else is
-/// stored or replicated.
+/// Each member derives the state of sources from its samples and its configuration. Only that a
+/// source is silent or retired is replicated, through `Absences`.
 ///
 /// A member reads each source's `up` every 5 s. A source is heard when its newest sample advances,
 /// so a slow clock or a steady lag is no silence. When `up` stops, any other series counts, except

@@ -1,5 +1,6 @@
 package tocsin.server.ui.alerts;
 
+import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -45,7 +46,8 @@ public record AlertRow(
     public static AlertRow of(
             ListedAlert listed, Snapshot snapshot, AlertQuery query, Set<String> hidden) {
         Alert alert = listed.alert();
-        List<String> texts = SUMMARIES.stream().filter(alert.annotations()::has).limit(2).toList();
+        Labels annotations = AlarmText.withoutRepetitions(alert.annotations());
+        List<String> texts = SUMMARIES.stream().filter(annotations::has).limit(2).toList();
         return new AlertRow(
                 alert.fingerprint().toString(),
                 nameOf(listed),
@@ -58,12 +60,8 @@ public record AlertRow(
                                         !name.equals(Labels.ALERT_NAME) && !hidden.contains(name)),
                         query),
                 LinkedText.of(summaryOf(alert)),
-                texts.stream()
-                        .skip(1)
-                        .findFirst()
-                        .map(alert.annotations()::get)
-                        .map(LinkedText::of),
-                notes(alert.annotations().without(texts)),
+                texts.stream().skip(1).findFirst().map(annotations::get).map(LinkedText::of),
+                notes(annotations.without(texts)),
                 Link.safe(alert.generatorUrl()),
                 mutesOf(listed, snapshot),
                 listed.awaitsAck());

@@ -1,24 +1,31 @@
 package tocsin.server.ui.page;
 
+import tocsin.labels.Scope;
 import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
-import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.http.RequestScope;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The notices at the top of every page: one for each kind of problem.
-public record Banner(ProblemService problems) {
+public record Banner(Function<Optional<Scope>, List<ListedProblem>> problems) {
+    /// Of one kind, on the page with the details.
+    private static final int MAX_DETAILS = 20;
+
     /// One item of the banner.
     ///
     /// @param level `critical` or `warning`
     /// @param href the page with details, relative to the root
-    /// @param details all problems of its kind
-    record Notice(String level, String text, String href, List<Problem> details) {}
+    /// @param details the first problems of its kind
+    /// @param omitted the number of the others; empty if there are none
+    record Notice(
+            String level, String text, String href, List<ListedProblem> details, String omitted) {}
 
     /// The notices of one page. A phone shows only the first, and the number of the others.
     record Notices(List<Notice> all) {
@@ -32,22 +39,35 @@ public record Banner(ProblemService problems) {
     /// @param unconfined whether the user may see everything, even if the page shows one team
     List<Notice> notices(boolean unconfined) {
         Stream<ListedProblem> ofServer =
-                problems.within(Optional.empty()).stream()
+                problems.apply(Optional.empty()).stream()
                         .filter(each -> unconfined && each.team().isEmpty());
-        return Stream.concat(problems.within(RequestScope.current()).stream(), ofServer)
-                .map(ListedProblem::problem)
+        return Stream.concat(problems.apply(RequestScope.current()).stream(), ofServer)
                 .distinct()
-                .collect(Collectors.groupingBy(Problem::kind, TreeMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(
+                                each -> each.problem().kind(), TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(Banner::notice)
                 .toList();
     }
 
-    private static Notice notice(List<Problem> ofKind) {
-        Problem first = ofKind.getFirst();
-        String others = ofKind.size() > 1 ? " (and " + (ofKind.size() - 1) + " more)" : "";
+    private static Notice notice(List<ListedProblem> ofKind) {
+        List<ListedProblem> details =
+                ofKind.stream()
+                        .sorted(
+                                Comparator.comparing((ListedProblem each) -> each.problem().state())
+                                        .reversed())
+                        .limit(MAX_DETAILS)
+                        .toList();
+        Problem first = details.getFirst().problem();
+        int omitted = ofKind.size() - details.size();
         return new Notice(
-                first.kind().level(), first.summary() + others, first.kind().page(), ofKind);
+                first.kind().level(),
+                first.summary()
+                        + (ofKind.size() > 1 ? " (and " + (ofKind.size() - 1) + " more)" : ""),
+                first.kind().page(),
+                details,
+                omitted > 0 ? String.valueOf(omitted) : "");
     }
 }

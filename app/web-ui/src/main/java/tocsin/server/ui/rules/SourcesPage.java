@@ -78,7 +78,7 @@ public final class SourcesPage {
                     case SENDING -> "resolved";
                     case SILENT -> "critical";
                     case WAITING -> "warning";
-                    case UNWATCHED, EXCLUDED -> "other";
+                    case UNWATCHED, EXCLUDED, RETIRED -> "other";
                 };
         return new Row(
                 source.name(),
