@@ -93,9 +93,12 @@ routePrefix: ""           # "/" if a proxy strips the path
 # The Prometheus that sends alerts, or both of an HA pair. Messages and the console draw graphs from its samples.
 prometheusUrls: []        # such as [http://prometheus.monitoring:9090]
 
-# The other sites whose pages may call the API from a browser, as an anchored regular expression of origins. "" allows none.
-# With null and no login, any web page can create silences through a visitor's browser.
+# The other sites whose pages may call the API from a browser, as an anchored regular expression of origins.
+# Without a login, also list the addresses other than externalUrl under which browsers open Tocsin.
 corsOrigin: null          # such as 'https://karma\.example\.org'
+
+# An Ingress or a LoadBalancer needs a login in webConfig. Set this instead if a proxy in front of Tocsin asks for one.
+proxyHasLogin: false
 
 # The Service RELEASE-web.
 service:

@@ -14,6 +14,7 @@ An unusable one gets a warning and its default, and changes no other value. The 
   "fullnameConfirmed" (list "^(true|false)$" "true or false, without quotes" "")
   "keepLastValidConfig" $switch
   "strictValues" $switch
+  "proxyHasLogin" $switch
   "corsOrigin" (list "^\"" "a regular expression in a string" "")
   "prometheusUrls" (list "^\\[(\"https?://[^\"]+\",?)*]$" "a list of addresses such as http://prometheus:9090" "urls")
   "minReadySeconds" (list "^\"?[0-9]+\"?$" "a number of seconds" "")

@@ -19,7 +19,8 @@ A line for each value that the chart does not read. The schema cannot reject the
   "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" "ruleSelector" "ruleNamespaceSelector"
   "enforcedNamespaceLabel" "excludedFromEnforcement" "alertmanagerConfigSelector" "alertmanagerConfigNamespaceSelector"
   "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration"
-  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" "strictValues" "corsOrigin" "prometheusUrls" }}
+  "fullnameOverride" "fullnameConfirmed" "minReadySeconds" "templates" "keepLastValidConfig" "strictValues" "corsOrigin" "prometheusUrls"
+  "proxyHasLogin" }}
 {{- $unknown := list }}
 {{- range $key, $value := .Values }}
   {{- if hasKey $known $key }}

@@ -1,6 +1,7 @@
 {{- if (.Values.ingress).enabled }}
 {{- $url := urlParse .Values.externalUrl }}
 {{- $host := .Values.ingress.host | default $url.hostname | required "ingress.enabled needs ingress.host or externalUrl" }}
+{{- include "tocsin.requireLogin" (list . "ingress.enabled") }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

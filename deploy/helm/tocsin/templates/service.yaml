@@ -1,4 +1,5 @@
 {{- $service := (include "tocsin.accepted" . | fromJson).service | default dict -}}
+{{- if eq (toString $service.type) "LoadBalancer" }}{{ include "tocsin.requireLogin" (list . "service.type: LoadBalancer") }}{{ end -}}
 # Resolves to every member, for peer discovery and scraping.
 apiVersion: v1
 kind: Service

@@ -232,6 +232,36 @@ class ChartCombinationsTest {
                 .contains("kind: CronJob", "\"backup.podAnnotations\" has no effect");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    replicas: 3 | false
+                    proxyHasLogin: 'false' | false
+                    webConfig: {tls_server_config: {cert_file: a, key_file: b}} | false
+                    webConfig: {basic_auth_users: {}} | false
+                    webConfig: {bearer_tokens: {a: {token_file: a}}}, extraArgs: [--web.config.file=] | false
+                    proxyHasLogin: true | true
+                    webConfig: {bearer_tokens: {a: {token_file: a}}} | true
+                    webConfig: {basic_auth_users: {a: b}} | true
+                    webConfig: {tls_server_config: {client_auth_type: RequireAndVerifyClientCert}} | true
+                    existingSecrets: {web: {name: a}} | true
+                    extraArgs: [--web.config.file=/etc/own/web.yml] | true
+                    """)
+    void anIngressOrALoadBalancerNeedsALogin(String values, boolean isRendered) throws IOException {
+        for (String exposed :
+                List.of("ingress: {enabled: true, host: a}, ", "service: {type: LoadBalancer}, ")) {
+            if (isRendered) {
+                assertThat(manifest(CHART, exposed + values))
+                        .containsAnyOf("kind: Ingress", "type: LoadBalancer");
+            } else {
+                assertThatThrownBy(() -> manifest(CHART, exposed + values))
+                        .hasMessageContainingAll("no login", "webConfig", "proxyHasLogin");
+            }
+        }
+    }
+
     @Test
     void theOriginsArePassedOnlyIfTheyAreSetAndTheImageKnowsThem() throws IOException {
         for (String origins : List.of("", "https://(a|b)\\.example\\.org(:\\d+)?")) {

@@ -36,6 +36,8 @@ class ChartMistakesTest {
             fullnameConfirmed: true
             keepLastValidConfig: false
             corsOrigin: https://a
+            proxyHasLogin: true
+            existingSecrets: {web: {name: login}}
             prometheusUrls: ['http://prometheus:9090']
             minReadySeconds: 5
             templates: {a.tmpl: a}

@@ -121,7 +121,7 @@ class ChartOperationsTest {
                         render(
                                 "service: {type: LoadBalancer, nodePort: 30903, annotations: {a:"
                                         + " 1}, labels: {b: c}, loadBalancerSourceRanges:"
-                                        + " [10.0.0.0/8]}"),
+                                        + " [10.0.0.0/8]}\nproxyHasLogin: true"),
                         Service.class);
         assertThat(services)
                 .extracting(each -> each.getSpec().getType())

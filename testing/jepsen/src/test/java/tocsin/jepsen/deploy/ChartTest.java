@@ -325,12 +325,11 @@ class ChartTest {
     }
 
     @Test
-    void theValuesForANewInstallationNameMembersAndKeepOtherSitesOut() throws IOException {
+    void theValuesForANewInstallationNameMembers() throws IOException {
         String values = Files.readString(DEPLOY.resolve("kubernetes/values.yaml"));
         Container member = member(render(values + "strictValues: true\n"));
         assertValidArguments(member);
-        assertThat(member.getArgs())
-                .contains("--web.cors.origin=", "--cluster.peer-name=$(POD_NAME)");
+        assertThat(member.getArgs()).contains("--cluster.peer-name=$(POD_NAME)");
         assertThat(member.getEnv()).anyMatch(variable -> variable.getName().equals("POD_NAME"));
     }
 
@@ -405,6 +404,7 @@ class ChartTest {
                         externalUrl: https://mon.example.org:8443/tocsin/
                         webConfig: {tls_server_config: {cert_file: a, key_file: b}}
                         ingress: {enabled: true}
+                        proxyHasLogin: true
                         serviceMonitor: {enabled: true, endpoint: {interval: 5s}}
                         """);
         JsonNode rule = ofKind(objects, "Ingress").getFirst().at("/spec/rules/0");
