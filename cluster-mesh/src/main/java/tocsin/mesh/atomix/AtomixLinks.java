@@ -10,6 +10,7 @@ import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.wire.Lane;
+import tocsin.mesh.wire.ShutOutPeer;
 import tocsin.mesh.wire.Wire;
 
 import java.net.InetSocketAddress;
@@ -125,7 +126,8 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         settings.listen(),
                         WireMessaging.text(self),
                         settings.trust(),
-                        settings.connectTimeout()),
+                        settings.connectTimeout(),
+                        settings.admission()),
                 self,
                 new MessageDispatcher(refusals),
                 capabilities);
@@ -233,6 +235,11 @@ public final class AtomixLinks implements Links, AutoCloseable {
     @Override
     public List<UnreachablePeer> unreachable() {
         return membership.addressBook().unreachable();
+    }
+
+    /// The processes that call, and are not admitted.
+    public List<ShutOutPeer> shutOut() {
+        return wire.shutOut();
     }
 
     /// Sets a listener for the greetings of a running member that has this member's name. It gets

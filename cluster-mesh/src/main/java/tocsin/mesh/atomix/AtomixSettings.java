@@ -1,6 +1,7 @@
 package tocsin.mesh.atomix;
 
 import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Admission;
 import tocsin.mesh.wire.Trust;
 
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.util.List;
 /// @param resolveTimeout the time after which an unresolvable seed is logged
 /// @param connectTimeout the timeout for dialling a peer
 /// @param trust how peers are authenticated
+/// @param admission which of the others may join
 public record AtomixSettings(
         String name,
         String label,
@@ -31,7 +33,8 @@ public record AtomixSettings(
         Duration lookUpInterval,
         Duration resolveTimeout,
         Duration connectTimeout,
-        Trust trust) {
+        Trust trust,
+        Admission admission) {
 
     /// Copies the seeds.
     public AtomixSettings {

@@ -183,10 +183,20 @@ final class Membership
                     swim = started;
                     started.seeds(addresses(discovery));
                     wire.whenGreeted(this::greeted);
+                    wire.whenHeld(caller -> on(_ -> callBack(caller, discovery)));
                     started.start();
                     verifyPeriodically(started);
                 },
                 loop);
+    }
+
+    /// Dials a seed or a member as soon as it calls, and not only when its turn comes.
+    private void callBack(String address, NodeDiscoveryService discovery) {
+        if (book.isLive(address)
+                || missing.contains(address)
+                || addresses(discovery).contains(address)) {
+            identify(address, _ -> {});
+        }
     }
 
     void watchNamesakes(Consumer<String> listener) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.mesh.atomix.Handshake.Failure;
 import tocsin.mesh.atomix.Handshake.Identity;
 import tocsin.mesh.wire.Lane;
+import tocsin.mesh.wire.ShutOutPeer;
 import tocsin.mesh.wire.Wire;
 
 import java.io.IOException;
@@ -97,6 +98,18 @@ final class WireMessaging implements ManagedMessagingService {
         if (open != null) {
             open.whenGreeted(peer -> listener.accept(new Identity(peer.name(), peer.address())));
         }
+    }
+
+    void whenHeld(Consumer<String> listener) {
+        Wire open = wire;
+        if (open != null) {
+            open.whenHeld(listener);
+        }
+    }
+
+    List<ShutOutPeer> shutOut() {
+        Wire open = wire;
+        return open == null ? List.of() : open.shutOut();
     }
 
     boolean supports(String peer, String capability) {

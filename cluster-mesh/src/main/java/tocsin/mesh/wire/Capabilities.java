@@ -3,6 +3,7 @@ package tocsin.mesh.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,6 @@ final class Capabilities {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
     private final Set<String> local;
-    private final Message announcement;
 
     /// By peer name. An entry is removed when its last connection closes.
     private final ConcurrentHashMap<String, Negotiated> peers = new ConcurrentHashMap<>();
@@ -41,23 +41,37 @@ final class Capabilities {
                         "capability \"" + name + "\" must match " + NAME);
             }
         }
-        byte[] names = String.join(",", new TreeSet<>(local)).getBytes(StandardCharsets.UTF_8);
-        checkSize(names);
+        checkSize(encode(local));
         this.local = Set.copyOf(local);
-        this.announcement = new Message.Request(REQUEST_ID, SUBJECT, names);
     }
 
-    Message announcement() {
-        return announcement;
+    private static byte[] encode(Set<String> names) {
+        return String.join(",", new TreeSet<>(names)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The announcement for one connection, with the credential of the [Gate].
+    Message announcement(String credential) {
+        var names = new HashSet<>(local);
+        names.add(credential);
+        return new Message.Request(REQUEST_ID, SUBJECT, encode(names));
+    }
+
+    /// The names in a message, if it is an announcement.
+    static Optional<List<String>> announcedBy(Message message) {
+        if (message instanceof Message.Request request && request.subject().equals(SUBJECT)) {
+            checkSize(request.content());
+            return Optional.of(
+                    List.of(new String(request.content(), StandardCharsets.UTF_8).split(",", -1)));
+        }
+        return Optional.empty();
     }
 
     /// Handles a message if it is part of the negotiation, and returns whether it was.
     boolean handle(String peer, Stream connection, Message message) {
-        if (message instanceof Message.Request request && request.subject().equals(SUBJECT)) {
-            checkSize(request.content());
+        Optional<List<String>> announced = announcedBy(message);
+        if (announced.isPresent()) {
             var shared = new HashSet<>(local);
-            shared.retainAll(
-                    List.of(new String(request.content(), StandardCharsets.UTF_8).split(",", -1)));
+            shared.retainAll(announced.get());
             negotiated(peer, connection, shared);
             return true;
         }

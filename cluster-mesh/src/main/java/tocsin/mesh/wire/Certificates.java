@@ -20,10 +20,12 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -70,7 +72,7 @@ public final class Certificates implements Trust {
     ///
     /// @param server the identity for incoming connections
     /// @param client the identity for outgoing connections
-    /// @param clientAuthorities the CAs for clients; empty for the JDK's
+    /// @param clientAuthorities the CAs for clients; empty for those for servers
     /// @param serverAuthorities the CAs for servers; empty for the JDK's
     /// @param asked whether a client certificate is requested or required
     /// @param verified whether a client certificate is verified
@@ -86,7 +88,20 @@ public final class Certificates implements Trust {
             boolean verified,
             Set<String> allowedNames,
             Optional<String> serverName,
-            boolean insecureSkipVerify) {}
+            boolean insecureSkipVerify) {
+        /// The CAs of callers: those for clients, or else those for servers.
+        List<X509Certificate> callerAuthorities() {
+            return clientAuthorities.isEmpty() ? serverAuthorities : clientAuthorities;
+        }
+
+        /// With a CA, a certificate is always requested. It is not required, because a member
+        /// without one can still be verified by dialling it.
+        ClientAuth requested() {
+            return asked == ClientAuth.NONE && !callerAuthorities().isEmpty()
+                    ? ClientAuth.OPTIONAL
+                    : asked;
+        }
+    }
 
     private record Contexts(Material material, SslContext client, SslContext server) {}
 
@@ -127,11 +142,11 @@ public final class Certificates implements Trust {
             Identity shown = material.server();
             var server =
                     SslContextBuilder.forServer(shown.key(), shown.chain())
-                            .clientAuth(material.asked());
+                            .clientAuth(material.requested());
             if (!material.verified()) {
                 server.trustManager(InsecureTrustManagerFactory.INSTANCE);
-            } else if (!material.clientAuthorities().isEmpty()) {
-                server.trustManager(material.clientAuthorities());
+            } else if (!material.callerAuthorities().isEmpty()) {
+                server.trustManager(material.callerAuthorities());
             }
             var client = SslContextBuilder.forClient();
             if (material.client().isPresent()) {
@@ -169,7 +184,7 @@ public final class Certificates implements Trust {
     @Override
     public Optional<SslHandler> server(Channel channel) throws GeneralSecurityException {
         Contexts contexts = contexts();
-        closeIfDistrusted(channel, contexts.material(), Material::clientAuthorities);
+        closeIfDistrusted(channel, contexts.material(), Material::callerAuthorities);
         return Optional.of(contexts.server().newHandler(channel.alloc(), HANDSHAKES));
     }
 
@@ -206,6 +221,35 @@ public final class Certificates implements Trust {
             LOG.debug("Reading the cluster TLS certificates failed", e);
             return otherwise;
         }
+    }
+
+    @Override
+    public Proof proofOf(SSLEngine connection) {
+        List<X509Certificate> authorities = current().callerAuthorities();
+        if (authorities.isEmpty()) {
+            return Proof.NOT_ASKED;
+        }
+        try {
+            Certificate[] chain = connection.getSession().getPeerCertificates();
+            ServerTrust.of(authorities)
+                    .checkClientTrusted(
+                            Arrays.copyOf(chain, chain.length, X509Certificate[].class),
+                            chain[0].getPublicKey().getAlgorithm());
+            return Proof.VERIFIED;
+        } catch (IOException | GeneralSecurityException e) {
+            LOG.debug("A caller has shown no certificate of the CA", e);
+            return Proof.MISSING;
+        }
+    }
+
+    @Override
+    public boolean verifiesDialledPeers() {
+        Material material = current();
+        return !material.insecureSkipVerify() && !material.serverAuthorities().isEmpty();
+    }
+
+    private Material current() {
+        return Objects.requireNonNull(last.get()).material();
     }
 
     @Override

@@ -161,6 +161,11 @@ public final class SharedSecret implements Trust {
     }
 
     @Override
+    public Proof proofOf(SSLEngine connection) {
+        return Proof.VERIFIED;
+    }
+
+    @Override
     public Optional<SslHandler> server(Channel channel) {
         SslHandler handler = handler(context.createSSLEngine(), false);
         Runnable onRejection = keyring.onRejection();

@@ -12,6 +12,7 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 
 import org.jspecify.annotations.Nullable;
@@ -22,17 +23,25 @@ import tocsin.mesh.Links.Peer;
 import tocsin.mesh.UnreachablePeer.Cause;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
 
 /// One end of a connection. It passes messages on only after a greeting with the same cluster
-/// label, and reads at most a few kilobytes before that.
+/// label, and once the [Gate] has admitted it. Before that it buffers little.
 final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(Stream.class);
     private static final int LENGTH = 4;
-    private static final String FRAMES = "frames";
+
+    /// Further messages of a held connection are dropped, and their senders retry.
+    private static final int MAX_HELD_BYTES = 128 << 10;
+
+    private static final int MAX_HELD_MESSAGES = 64;
 
     /// Receives events on the connection's thread.
     interface Reader {
@@ -59,8 +68,22 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     private final CompletableFuture<Stream> ready = new CompletableFuture<>();
     private @Nullable Channel channel;
     private Message.@Nullable Greeting theirs;
+    private final Frames frames = new Frames();
+    private final Gate gate;
+    private final boolean isDialled;
+    private final CompletableFuture<Stream> admitted = new CompletableFuture<>();
+    private final List<Message> held = new ArrayList<>();
+    private int heldBytes;
+    private long lastHeldNanos = System.nanoTime();
 
-    Stream(Message.Greeting ours, Capabilities capabilities, Reader reader) {
+    Stream(
+            Message.Greeting ours,
+            Capabilities capabilities,
+            Reader reader,
+            Gate gate,
+            boolean isDialled) {
+        this.gate = gate;
+        this.isDialled = isDialled;
         this.capabilities = capabilities;
         this.ours = ours;
         this.reader = reader;
@@ -72,17 +95,68 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
                         new FlushConsolidationHandler(
                                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES,
                                 true))
-                .addLast(FRAMES, frames(Message.LARGEST_GREETING))
+                .addLast(frames)
                 .addLast(this);
     }
 
-    private static LengthFieldBasedFrameDecoder frames(int largest) {
-        return new LengthFieldBasedFrameDecoder(largest, 0, LENGTH, 0, LENGTH);
+    /// Splits frames, with a limit on their size that grows as the peer is accepted.
+    private static final class Frames extends LengthFieldBasedFrameDecoder {
+        private int largest = Message.LARGEST_GREETING;
+
+        private Frames() {
+            super(Message.LARGEST, 0, LENGTH, 0, LENGTH);
+        }
+
+        @Override
+        protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in)
+                throws Exception {
+            if (in.readableBytes() >= LENGTH
+                    && in.getUnsignedInt(in.readerIndex()) + LENGTH > largest) {
+                in.skipBytes(in.readableBytes());
+                throw new TooLongFrameException("a frame exceeds " + largest + " bytes");
+            }
+            return super.decode(context, in);
+        }
     }
 
     /// Completed once both have greeted.
     CompletableFuture<Stream> ready() {
         return ready;
+    }
+
+    /// Completed once messages are passed on.
+    CompletableFuture<Stream> admitted() {
+        return admitted;
+    }
+
+    /// Whether this member has opened the connection.
+    boolean isDialled() {
+        return isDialled;
+    }
+
+    Optional<SSLEngine> tls() {
+        return Optional.ofNullable(Objects.requireNonNull(channel).pipeline().get(SslHandler.class))
+                .map(SslHandler::engine);
+    }
+
+    String remoteHost() {
+        return Wire.host(Objects.requireNonNull(channel));
+    }
+
+    /// When the last message arrived before the admission.
+    long lastHeldNanos() {
+        return lastHeldNanos;
+    }
+
+    /// Passes on the held messages, and all further ones.
+    void admit() {
+        if (!isOpen()) {
+            return;
+        }
+        admitted.complete(this);
+        held.forEach(this::pass);
+        held.clear();
+        frames.largest = Message.LARGEST;
     }
 
     @Override
@@ -128,6 +202,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+        int size = frame.readableBytes();
         Message message = Message.read(frame);
         Message.Greeting known = theirs;
         switch (message) {
@@ -137,10 +212,31 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
                 if (known == null) {
                     throw new IllegalArgumentException("a message before the greeting");
                 }
-                if (!capabilities.handle(known.name(), this, message)) {
-                    reader.read(known, message, this);
+                if (admitted.isDone()) {
+                    pass(message);
+                } else {
+                    hold(message, size);
                 }
+                Capabilities.announcedBy(message).ifPresent(names -> gate.announced(this, names));
             }
+        }
+    }
+
+    private void pass(Message message) {
+        Message.Greeting from = Objects.requireNonNull(theirs);
+        if (!capabilities.handle(from.name(), this, message)) {
+            reader.read(from, message, this);
+        }
+    }
+
+    private void hold(Message message, int size) {
+        lastHeldNanos = System.nanoTime();
+        if (message instanceof Message.Request request && request.subject().equals(Wire.PING)) {
+            // The caller would otherwise take the connection for stuck, and close it.
+            send(new Message.Answer(request.id(), Message.Outcome.NO_LISTENER, new byte[0]));
+        } else if (held.size() < MAX_HELD_MESSAGES && heldBytes + size <= MAX_HELD_BYTES) {
+            heldBytes += size;
+            held.add(message);
         }
     }
 
@@ -165,14 +261,16 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         theirs = greeting;
-        send(capabilities.announcement());
-        context.pipeline().replace(FRAMES, FRAMES, frames(Message.LARGEST));
+        send(capabilities.announcement(gate.credential(this)));
+        frames.largest = MAX_HELD_BYTES;
+        gate.greeted(this);
         ready.complete(this);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         ready.completeExceptionally(new IOException("the connection was closed"));
+        gate.closed(this);
         capabilities.closed(this);
         reader.ended(this);
     }

@@ -41,6 +41,26 @@ public interface Trust {
     /// @throws GeneralSecurityException when the material cannot be used
     Optional<SslHandler> server(Channel channel) throws GeneralSecurityException;
 
+    /// What the TLS handshake has shown of a caller.
+    enum Proof {
+        /// It has the secret, or a certificate of the CA.
+        VERIFIED,
+        /// A CA is configured, but the caller has shown no certificate of it.
+        MISSING,
+        /// There is nothing to verify it with.
+        NOT_ASKED
+    }
+
+    /// What the handshake of an accepted connection has shown.
+    default Proof proofOf(SSLEngine connection) {
+        return Proof.NOT_ASKED;
+    }
+
+    /// Whether a dialled peer must show a certificate of a configured CA.
+    default boolean verifiesDialledPeers() {
+        return false;
+    }
+
     /// Whether the peer of a TLS connection may join under this name. Checked before any of its
     /// messages is handled.
     default boolean mayGoBy(String name, SSLEngine connection) {

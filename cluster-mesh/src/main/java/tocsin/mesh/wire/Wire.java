@@ -26,6 +26,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +46,7 @@ public final class Wire {
     private static final int MAX_WARNED_HOSTS = 100;
 
     /// No release has a handler for this subject, so the network thread itself answers.
-    private static final String PING = "ping";
+    static final String PING = "ping";
 
     private final Settings settings;
     private final Listener listener;
@@ -58,6 +59,7 @@ public final class Wire {
     private final AtomicLong lastId = new AtomicLong();
     private final Stream.Reader reader = new Incoming();
     private final PoolHandshakes handshakes;
+    private final Gate gate;
 
     /// The hosts and reasons that were already logged.
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -72,7 +74,8 @@ public final class Wire {
             InetSocketAddress listen,
             String advertise,
             Trust trust,
-            Duration connectTimeout) {}
+            Duration connectTimeout,
+            Admission admission) {}
 
     /// Receives messages on a network thread, and must not block.
     public interface Listener {
@@ -101,6 +104,12 @@ public final class Wire {
         this.settings = settings;
         this.listener = listener;
         this.handshakes = new PoolHandshakes(lines, settings.trust());
+        this.gate =
+                new Gate(
+                        settings.admission(),
+                        settings.trust(),
+                        address -> identify(address, _ -> {}, (_, _) -> {}),
+                        listener::refused);
     }
 
     /// Starts listening.
@@ -130,7 +139,20 @@ public final class Wire {
             wire.close();
             throw new IOException(String.valueOf(bound.cause().getMessage()), bound.cause());
         }
+        long interval = Gate.CHECK_INTERVAL.toMillis();
+        var _ =
+                wire.loops.scheduleWithFixedDelay(
+                        wire::checkGate, interval, interval, TimeUnit.MILLISECONDS);
         return wire;
+    }
+
+    /// An exception would end the schedule.
+    private void checkGate() {
+        try {
+            gate.check();
+        } catch (RuntimeException e) {
+            LOG.error("Checking the held cluster connections failed", e);
+        }
     }
 
     private ChannelInitializer<Channel> incoming() {
@@ -138,12 +160,12 @@ public final class Wire {
             @Override
             protected void initChannel(Channel channel) throws GeneralSecurityException {
                 settings.trust().server(channel).ifPresent(channel.pipeline()::addLast);
-                begin(channel);
+                begin(channel, false);
             }
         };
     }
 
-    private Stream begin(Channel channel) {
+    private Stream begin(Channel channel, boolean isDialled) {
         var stream =
                 new Stream(
                         new Message.Greeting(
@@ -152,7 +174,9 @@ public final class Wire {
                                 settings.name(),
                                 settings.advertise()),
                         capabilities,
-                        reader);
+                        reader,
+                        gate,
+                        isDialled);
         Duration within = ConnectionPool.HANDSHAKE_TIMEOUT;
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
@@ -162,7 +186,7 @@ public final class Wire {
         channel.pipeline().addLast(greetingTimeout);
         stream.install(channel.pipeline());
         var _ = stream.ready().thenRun(() -> channel.pipeline().remove(greetingTimeout));
-        var _ = stream.ready().thenAccept(handshakes::greeted);
+        var _ = stream.admitted().thenAccept(handshakes::greeted);
         return stream;
     }
 
@@ -180,6 +204,17 @@ public final class Wire {
     /// because it takes the place of a new connection. The listener must not block.
     public void whenGreeted(Consumer<Peer> greeted) {
         handshakes.whenGreeted(greeted);
+    }
+
+    /// Sets the listener for the address that a caller advertises while it is not admitted.
+    /// Dialling that address admits the member there. The listener must not block.
+    public void whenHeld(Consumer<String> held) {
+        gate.whenHeld(held);
+    }
+
+    /// The callers that have waited for some seconds without being admitted.
+    public List<ShutOutPeer> shutOut() {
+        return gate.shutOut();
     }
 
     /// Whether this member and the connected peer with this name both announced a capability.
@@ -304,7 +339,7 @@ public final class Wire {
             protected void initChannel(Channel channel) throws GeneralSecurityException {
                 settings.trust().client(channel, host, port).ifPresent(channel.pipeline()::addLast);
                 var _ =
-                        begin(channel)
+                        begin(channel, true)
                                 .ready()
                                 .whenComplete((stream, failure) -> {
                                     if (failure == null) {
@@ -326,6 +361,12 @@ public final class Wire {
                 var _ = context.close();
             }
         };
+    }
+
+    static String host(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress address
+                ? address.getHostString()
+                : "";
     }
 
     static boolean isProtected(Channel channel) {
@@ -419,12 +460,6 @@ public final class Wire {
                                     + " notifications may be duplicated until the older member is"
                                     + " upgraded");
             }
-        }
-
-        private static String host(Channel channel) {
-            return channel.remoteAddress() instanceof InetSocketAddress address
-                    ? address.getHostString()
-                    : "";
         }
 
         @Override

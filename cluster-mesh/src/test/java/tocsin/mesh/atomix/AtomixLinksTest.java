@@ -9,6 +9,7 @@ import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Admission;
 import tocsin.mesh.wire.Trust;
 import tocsin.ports.FreePort;
 import tocsin.testkit.Await;
@@ -172,7 +173,8 @@ final class AtomixLinksTest {
                                 Duration.ofSeconds(5),
                                 Duration.ofSeconds(15),
                                 Duration.ofSeconds(5),
-                                Trust.CLEAR_TEXT),
+                                Trust.CLEAR_TEXT,
+                                Admission.open()),
                         Set.of(capabilities));
         open.add(links);
         return links;

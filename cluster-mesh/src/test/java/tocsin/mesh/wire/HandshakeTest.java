@@ -32,7 +32,6 @@ final class HandshakeTest {
             "010000000100047465737400036f6c64000f3132372e302e302e313a3139303934";
     private static final String ANNOUNCEMENT_HEADER =
             "02ffffffffffffffff0013746f6373696e2d6361706162696c6974696573";
-    private static final String ANNOUNCEMENT = ANNOUNCEMENT_HEADER + "6c65617365732c73616d706c6573";
     private static final String NO_LISTENER = "03ffffffffffffffff01";
     private static final String ECHO_REQUEST = "02000000000000000100046563686f2a";
     private static final String ECHO_RESPONSE = "030000000000000001002a";
@@ -52,7 +51,8 @@ final class HandshakeTest {
                         new InetSocketAddress(loopback, port),
                         "127.0.0.1:19095",
                         Trust.CLEAR_TEXT,
-                        Duration.ofMillis(TIMEOUT_MILLIS));
+                        Duration.ofMillis(TIMEOUT_MILLIS),
+                        Admission.open());
         var echo =
                 new Wire.Listener() {
                     @Override
@@ -121,7 +121,7 @@ final class HandshakeTest {
     void detectsARollbackWhileAStaleConnectionIsOpen() throws IOException {
         try (var stale = new Socket(loopback, port);
                 var restarted = new Socket(loopback, port)) {
-            handshake(stale, ANNOUNCEMENT);
+            handshake(stale, announcing("leases,samples"));
             echo(stale);
             assertThat(wire.supports("old", "leases")).isTrue();
             handshake(restarted, NO_LISTENER);
@@ -160,10 +160,16 @@ final class HandshakeTest {
                 + HexFormat.of().formatHex(names.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void handshake(Socket peer, String reply) throws IOException {
+    private void handshake(Socket peer, String reply) throws IOException {
+        boolean isDialled = peer.getPort() != port;
         write(peer, OLD_GREETING);
         assertThat(read(peer)).isEqualTo(NEW_GREETING);
-        assertThat(read(peer)).isEqualTo(ANNOUNCEMENT);
+        String announcement = read(peer);
+        assertThat(announcement).startsWith(ANNOUNCEMENT_HEADER);
+        assertThat(HexFormat.of().parseHex(announcement.substring(ANNOUNCEMENT_HEADER.length())))
+                .asString(StandardCharsets.UTF_8)
+                .as("only the side that has dialled reveals its key")
+                .matches((isDialled ? "key" : "fingerprint") + "\\.[0-9a-f]{64},leases,samples");
         write(peer, reply);
     }
 

@@ -373,7 +373,14 @@ final class WireTest {
         var listen = new InetSocketAddress("127.0.0.1", port);
         Wire wire =
                 Wire.open(
-                        new Wire.Settings(name, label, listen, "127.0.0.1:" + port, trust, TIMEOUT),
+                        new Wire.Settings(
+                                name,
+                                label,
+                                listen,
+                                "127.0.0.1:" + port,
+                                trust,
+                                TIMEOUT,
+                                Admission.open()),
                         new Echo(name));
         open.add(wire);
         return wire;

@@ -13,8 +13,11 @@ import tocsin.mesh.atomix.AtomixLinks;
 import tocsin.mesh.atomix.AtomixSettings;
 import tocsin.mesh.atomix.MeshException;
 import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Admission;
 import tocsin.mesh.wire.Lane;
 import tocsin.ports.FreePort;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
@@ -25,10 +28,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// The connection to a member's peers, over Atomix.
@@ -44,11 +50,12 @@ record MeshConnection(Links links, Optional<String> address, CompletionStage<Str
             Options.Cluster cluster,
             DataDirectory home,
             Set<String> capabilities,
+            BooleanSupplier hasLogin,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException, InterruptedException {
         String name = cluster.name().orElse(home.name());
-        Optional<AtomixSettings> settings = settings(cluster, name, home);
+        Optional<AtomixSettings> settings = settings(cluster, name, home, hasLogin, lifecycle);
         Duration silenceTimeout =
                 ClusterTiming.DEFAULT
                         .withPeerTimeout(cluster.timing().peerTimeout())
@@ -102,6 +109,17 @@ record MeshConnection(Links links, Optional<String> address, CompletionStage<Str
         return links instanceof AtomixLinks cluster && cluster.isConnected(peer);
     }
 
+    /// A problem for each process that calls, and is not admitted. They raise no alarm, or anyone
+    /// who reaches the port could page.
+    List<Problem> shutOut() {
+        if (!(links instanceof AtomixLinks cluster)) {
+            return List.of();
+        }
+        return cluster.shutOut().stream()
+                .map(peer -> Problem.quiet(ProblemKind.PEER_SHUT_OUT, peer.cause(), peer.advice()))
+                .toList();
+    }
+
     private static InetSocketAddress listen(HostPort wanted) throws StartException {
         int port = wanted.port() == 0 ? freePort() : wanted.port();
         String host = wanted.isEveryInterface() ? "0.0.0.0" : wanted.host();
@@ -152,13 +170,22 @@ record MeshConnection(Links links, Optional<String> address, CompletionStage<Str
 
     /// Empty if clustering is off.
     private static Optional<AtomixSettings> settings(
-            Options.Cluster cluster, String name, DataDirectory home) throws StartException {
+            Options.Cluster cluster,
+            String name,
+            DataDirectory home,
+            BooleanSupplier hasLogin,
+            Lifecycle lifecycle)
+            throws StartException {
         if (cluster.listen().isEmpty()) {
             return Optional.empty();
         }
         InetSocketAddress listen = listen(cluster.listen().get());
         InetSocketAddress advertise = advertise(cluster, listen);
         Options.Timing timing = cluster.timing();
+        KnownMembersFile known =
+                lifecycle.opened(
+                        "known members",
+                        KnownMembersFile.open(home.folder(), name, InstantSource.system()));
         var settings =
                 new AtomixSettings(
                         name,
@@ -177,7 +204,9 @@ record MeshConnection(Links links, Optional<String> address, CompletionStage<Str
                         LOOK_UP_EVERY,
                         timing.resolveTimeout(),
                         timing.tcpTimeout(),
-                        MeshTrust.of(cluster.security(), listen.getAddress()));
+                        MeshTrust.of(
+                                cluster.security(), listen.getAddress(), hasLogin.getAsBoolean()),
+                        new Admission(hasLogin, known.members()));
         return Optional.of(settings);
     }
 

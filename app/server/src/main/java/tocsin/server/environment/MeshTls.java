@@ -82,10 +82,6 @@ final class MeshTls implements Certificates.Source {
         if (!serverKey.isPresent()) {
             server.problem("key_file", "missing one of key or key_file");
         }
-        if (asked == ClientAuth.NONE && clientAuthorities.isPresent()) {
-            server.problem(
-                    "client_ca_file", "a client CA has been configured without a client_auth_type");
-        }
         if (!allowedNames.isEmpty() && !(verified && asked == ClientAuth.REQUIRE)) {
             server.problem(
                     "client_allowed_sans", "needs client_auth_type RequireAndVerifyClientCert");
@@ -110,17 +106,15 @@ final class MeshTls implements Certificates.Source {
     }
 
     private void warnOfOpenAccess(Fields server) {
-        if (!verified || asked != ClientAuth.REQUIRE) {
+        boolean hasAuthority = clientAuthorities.isPresent() || serverAuthorities.isPresent();
+        if (!hasAuthority && !(verified && asked == ClientAuth.REQUIRE)) {
             server.problems()
                     .warn(
                             server.node(),
-                            "members are not authenticated; set client_auth_type to"
-                                    + " RequireAndVerifyClientCert");
-        } else if (!clientAuthorities.isPresent()) {
+                            "members are not authenticated; set ca_file in tls_client_config");
+        } else if (!hasAuthority) {
             server.problems()
-                    .warn(
-                            server.node(),
-                            "without client_ca_file, a certificate of any public CA can join");
+                    .warn(server.node(), "without a CA, a certificate of any public CA can join");
         }
         if (server.has("client_allowed_sans") && allowedNames.isEmpty()) {
             server.problems()

@@ -26,7 +26,8 @@ final class MeshTrust {
 
     private MeshTrust() {}
 
-    static Trust of(Options.MeshSecurity security, InetAddress listen) throws StartException {
+    static Trust of(Options.MeshSecurity security, InetAddress listen, boolean hasLogin)
+            throws StartException {
         if (security.tlsConfig().isPresent()) {
             return MeshTls.read(security.tlsConfig().get());
         }
@@ -44,11 +45,13 @@ final class MeshTrust {
                                     + " set --cluster.secret-file or --cluster.tls-config");
             return Trust.CLEAR_TEXT;
         }
-        LOG.atWarn()
-                .addKeyValue("manual", MANUAL)
-                .log(
-                        "Cluster traffic is encrypted, but members are not authenticated; set"
-                                + " --cluster.secret-file or --cluster.tls-config");
+        if (!hasLogin) {
+            LOG.atWarn()
+                    .addKeyValue("manual", MANUAL)
+                    .log(
+                            "Cluster traffic is encrypted, but members are not authenticated; set"
+                                    + " --cluster.secret-file or --cluster.tls-config");
+        }
         return new Unproven();
     }
 

@@ -10,6 +10,7 @@ import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.mesh.ClusterClock;
+import tocsin.problem.internal.Detector;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.Connection;
@@ -47,24 +48,30 @@ public final class ProcessEnvironment implements Environment {
     private final PrometheusRegistry registry;
     private final Outputs outputs;
     private final MemoryBudget memory;
+    private final BooleanSupplier hasLogin;
     private final ClusterMetrics clusterMetrics;
     private final RandomGenerator random = new SecureRandom();
     private final BooleanSupplier heapIsFull = HeapPressure.ofThisProcess();
     private final Runnable trimHeap = HeapTrimmer.ofThisProcess();
     private final CompletableFuture<Void> renamed = new CompletableFuture<>();
-    private volatile @Nullable Connection connection;
+    private volatile @Nullable MeshConnection connection;
     private volatile @Nullable StoredHistory history;
 
     /// An environment whose components close with `lifecycle`.
+    ///
+    /// @param hasLogin whether the HTTP port is restricted now, so that the cluster port must be
+    ///   too
     public ProcessEnvironment(
             Options options,
             DataDirectory home,
             MemoryBudget memory,
             Outputs outputs,
+            BooleanSupplier hasLogin,
             Lifecycle lifecycle,
             PrometheusRegistry registry) {
         this.options = options;
         this.home = home;
+        this.hasLogin = hasLogin;
         this.memory = memory;
         this.outputs = outputs;
         this.lifecycle = lifecycle;
@@ -151,7 +158,8 @@ public final class ProcessEnvironment implements Environment {
     @Override
     public Connection join(Set<String> capabilities) throws StartException, InterruptedException {
         var joined =
-                MeshConnection.open(options.cluster(), home, capabilities, lifecycle, registry);
+                MeshConnection.open(
+                        options.cluster(), home, capabilities, hasLogin, lifecycle, registry);
         clusterMetrics.members(joined.links(), joined.address().isPresent());
         connection = joined;
         var _ = joined.foundOriginal().thenAccept(this::giveUpName);
@@ -164,6 +172,11 @@ public final class ProcessEnvironment implements Environment {
                 renamed.complete(null);
             }
         });
+    }
+
+    /// Reports the processes that the cluster port does not admit.
+    public Detector shutOutPeers() {
+        return _ -> Objects.requireNonNull(connection).shutOut();
     }
 
     /// Completes if this member is a clone, and has given up its name.

@@ -29,13 +29,17 @@ final class MeshTrustTest {
 
     @Test
     void clearTextIsUsedOnlyOnLoopbackOrByRequest() throws StartException, IOException {
-        assertThat(MeshTrust.of(security(Optional.empty(), false), InetAddress.getByName("::1")))
+        assertThat(
+                        MeshTrust.of(
+                                security(Optional.empty(), false),
+                                InetAddress.getByName("::1"),
+                                false))
                 .isSameAs(Trust.CLEAR_TEXT);
         for (String address : new String[] {"0.0.0.0", "10.0.0.1"}) {
             InetAddress listen = InetAddress.getByName(address);
-            assertThat(MeshTrust.of(security(Optional.empty(), false), listen))
+            assertThat(MeshTrust.of(security(Optional.empty(), false), listen, false))
                     .isInstanceOf(Unproven.class);
-            assertThat(MeshTrust.of(security(Optional.empty(), true), listen))
+            assertThat(MeshTrust.of(security(Optional.empty(), true), listen, false))
                     .isSameAs(Trust.CLEAR_TEXT);
         }
     }
@@ -43,7 +47,11 @@ final class MeshTrustTest {
     @Test
     void aSecretIsUsedAlsoWhereClearTextIsAllowed() throws StartException, IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "a secret of some length\n");
-        assertThat(MeshTrust.of(security(Optional.of(secret), true), InetAddress.getByName("::1")))
+        assertThat(
+                        MeshTrust.of(
+                                security(Optional.of(secret), true),
+                                InetAddress.getByName("::1"),
+                                false))
                 .isInstanceOf(SharedSecret.class);
     }
 
@@ -70,7 +78,7 @@ final class MeshTrustTest {
         log.setLevel(Level.WARN);
         log.addAppender(events);
         try {
-            MeshTrust.of(security(Optional.empty(), true), InetAddress.getByName("0.0.0.0"));
+            MeshTrust.of(security(Optional.empty(), true), InetAddress.getByName("0.0.0.0"), false);
         } finally {
             log.detachAppender(events);
             log.setLevel(null);

@@ -79,7 +79,8 @@ final class BackdatedMember implements AutoCloseable {
                         lifecycle);
         environment =
                 shifted(
-                        new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry),
+                        new ProcessEnvironment(
+                                options, home, budget, outputs, () -> false, lifecycle, registry),
                         Duration.between(Instant.now(), fixture.stopped()));
         MemberSettings settings = SettingsFromFlags.of(options, URL, budget);
         member =
