@@ -3,6 +3,7 @@ package tocsin.config.internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.variables.internal.Variables;
 import tocsin.config.web.Authentication;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.Secret;
@@ -24,7 +25,11 @@ record SecretToken(Secret secret) implements Token {
         return reader.secret(fields, key)
                 .map(secret -> {
                     try {
-                        Authentication.revealStrong(secret);
+                        Variables.warnOfPlaceholder(
+                                fields.node(secret.file().isEmpty() ? key : key + "_file")
+                                        .orElseThrow(),
+                                Authentication.revealLong(secret),
+                                fields.problems());
                     } catch (IOException e) {
                         if (secret.file().isEmpty()) {
                             fields.problem(key, String.valueOf(e.getMessage()));
@@ -40,6 +45,16 @@ record SecretToken(Secret secret) implements Token {
     }
 
     @Override
+    public boolean isUsable() {
+        try {
+            Authentication.revealStrong(secret);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    @Override
     public boolean matches(String presented) {
         try {
             return MessageDigest.isEqual(
@@ -48,7 +63,7 @@ record SecretToken(Secret secret) implements Token {
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("err", e.getMessage())
-                    .log("A token of on_call is disabled until its file is fixed");
+                    .log("A token of on_call is disabled until it is fixed");
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package tocsin.config.web;
 
+import tocsin.config.variables.internal.Variables;
 import tocsin.http.Cidr;
 import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
@@ -38,10 +39,22 @@ public record Authentication(
         tokens = List.copyOf(tokens);
     }
 
-    /// Reads a bearer token or session secret.
+    /// Reads a token or session secret for use.
     ///
-    /// @throws IOException if its file cannot be read, or it is short enough to guess
+    /// @throws IOException if its file cannot be read, or it can be guessed
     public static String revealStrong(Secret secret) throws IOException {
+        String text = revealLong(secret);
+        if (Variables.isPlaceholder(text)) {
+            throw new IOException(Variables.ADMITS_NOBODY);
+        }
+        return text;
+    }
+
+    /// Reads a token or session secret to validate a file. A placeholder passes, because it must
+    /// close one way in, and not keep the member from starting.
+    ///
+    /// @throws IOException if its file cannot be read, or it is too short
+    public static String revealLong(Secret secret) throws IOException {
         if (secret.file().filter(Authentication::isMisplacedSecret).isPresent()) {
             throw new IOException(
                     "cannot read the secret file: it does not exist, and its name looks like a"

@@ -1,5 +1,6 @@
 package tocsin.config.web;
 
+import tocsin.config.variables.internal.Variables;
 import tocsin.config.web.Authentication.BearerToken;
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.config.web.Authentication.RoleMapping;
@@ -141,7 +142,10 @@ final class AuthenticationReader {
         boolean inline = secret.file().isEmpty();
         try {
             if (inline || checkFiles) {
-                Authentication.revealStrong(secret);
+                Variables.warnOfPlaceholder(
+                        fields.node(inline ? key : key + "_file").orElseThrow(),
+                        Authentication.revealLong(secret),
+                        fields.problems());
             }
         } catch (IOException e) {
             fields.problem(inline ? key : key + "_file", String.valueOf(e.getMessage()));

@@ -64,6 +64,13 @@ public record WebConfig(
         return !users.isEmpty() || authentication.configured();
     }
 
+    /// Whether requests must be authenticated, or connections need a verified certificate.
+    public boolean restrictsAccess() {
+        return requiresAuthentication()
+                || tls.filter(each -> each.clientAuth() == ClientAuth.REQUIRE_AND_VERIFY)
+                        .isPresent();
+    }
+
     /// A password user's role. Without any roles every user is an admin; otherwise the default is
     /// viewer.
     public Role role(String user) {

@@ -18,6 +18,19 @@ public final class Variables {
 
     private static final String NOT_EXPANDED = "the variable is not expanded, and stays as text; ";
 
+    /// The message for a token or session secret that is a [placeholder][#isPlaceholder].
+    public static final String ADMITS_NOBODY =
+            "the variable is not expanded, so this secret admits nobody; " + USE_A_FILE;
+
+    /// The keys whose values admit whoever knows them.
+    private static final Pattern ADMITTING_KEY =
+            Pattern.compile("(bearer_tokens|on_call)\\..*\\.(export_)?token|oidc\\.session_secret");
+
+    /// What a deployment tool should have replaced, in the forms that a secret does not have by
+    /// chance: a template, or a lower-case variable.
+    private static final Pattern UNRENDERED =
+            Pattern.compile(".*\\{\\{.*}}.*|\\$[a-z]++(_[a-z0-9]++)++|\\$\\(.*\\)|\\$\\{.*}");
+
     /// The forms of shells, Kubernetes and vmalert. A password may well contain the bare form.
     private static final Pattern ANY =
             Pattern.compile(
@@ -34,7 +47,28 @@ public final class Variables {
     /// Warns of each value that seems to expect a variable. It is not quoted, since it may now be a
     /// password.
     public static void warnOfUnexpanded(YamlNode node, String advice, Problems problems) {
-        find(node, "", value -> problems.warn(value, NOT_EXPANDED + advice));
+        find(
+                node,
+                "",
+                value -> {
+                    boolean admits = ADMITTING_KEY.matcher(value.path()).matches();
+                    problems.warn(value, admits ? ADMITS_NOBODY : NOT_EXPANDED + advice);
+                });
+    }
+
+    /// Whether a secret is a reference that nothing has replaced. Anyone could guess it.
+    public static boolean isPlaceholder(String secret) {
+        return ANY.matcher(secret).find() || UNRENDERED.matcher(secret).matches();
+    }
+
+    /// Warns of a secret that is a placeholder, unless [#warnOfUnexpanded] does.
+    ///
+    /// @param node the secret, or the name of its file
+    public static void warnOfPlaceholder(YamlNode node, String secret, Problems problems) {
+        boolean isWarnedOf = node instanceof YamlNode.Scalar value && hasVariable(value.text(), "");
+        if (isPlaceholder(secret) && !isWarnedOf) {
+            problems.warn(node, ADMITS_NOBODY);
+        }
     }
 
     /// The same for a file with `expand_env`, which expands only `${NAME}`.
