@@ -8,7 +8,11 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright-core";
 
-export const launchBrowser = () => chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--disable-gpu", "--disable-quic"] });
+/** Names below example.org lead to this machine, as after DNS rebinding. */
+export const launchBrowser = () => chromium.launch({ executablePath: process.env.CHROMIUM, args: [
+  "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+  "--no-proxy-server", "--host-resolver-rules=MAP *.example.org 127.0.0.1",
+] });
 
 /** Repeats a check until it no longer throws. */
 export async function eventually(check, millis = 30_000) {

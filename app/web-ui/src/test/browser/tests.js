@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import axe from "axe-core";
 import { alert, PASSWORD, startFixture } from "./fixture.js";
-import { eventually, launchBrowser, startMember } from "./harness.js";
+import { eventually, launchBrowser, listen, startMember } from "./harness.js";
 import { startProvider } from "./provider.js";
 
 const DESKTOP = { width: 1440, height: 900 };
@@ -539,4 +539,33 @@ scenario("problems and runbooks link into the manual", async () => {
   await loads(page.locator("main a[href*='#']").first().click());
   await see("header", "manual");
   await see(":target");
+});
+
+test("without a login, another site gets nothing, from its own origin or by DNS rebinding", async () => {
+  const member = await startMember({ "alertmanager.yml": { route: { receiver: "a" }, receivers: [{ name: "a" }] } }, ["--cluster.listen-address="]);
+  const site = await listen((_, response) => response.end("news"));
+  const visitor = await browser.newPage();
+  const attempt = (base) => visitor.evaluate(async (base) => {
+    const status = (path, options) => fetch(base + path, options).then((response) => response.status, () => "blocked");
+    const silence = { matchers: [{ name: "a", value: "b", isRegex: false }], startsAt: new Date(), endsAt: "2100-01-01T00:00:00Z", createdBy: "a", comment: "a" };
+    return [
+      await status("api/v2/alerts"),
+      await status("api/v1/query?query=1", { referrerPolicy: "no-referrer", headers: { "User-Agent": "Prometheus", "Accept-Language": "" } }),
+      await status("api/v2/silences", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(silence) }),
+    ];
+  }, base);
+
+  await visitor.goto(`http://${site.address.replace("127.0.0.1", "news.example.org")}/`);
+  assert.deepEqual(await attempt(member.url), ["blocked", "blocked", "blocked"]);
+
+  // The health check is served under any name, so it stands for the page that was loaded before the name changed.
+  const rebound = member.url.replace("127.0.0.1", "news.example.org");
+  await visitor.goto(`${rebound}-/healthy`);
+  assert.deepEqual(await attempt(rebound), [403, 403, 403]);
+  assert.match(await (await visitor.goto(rebound)).text(), /--web.external-url/);
+  assert.deepEqual(await member.api("api/v2/silences"), []);
+
+  await visitor.goto(`${member.url}-/healthy`);
+  assert.deepEqual(await attempt(member.url), [200, 200, 200]);
+  await visitor.close();
 });

@@ -4,4 +4,7 @@ package tocsin.oncall.internal;
 public interface Token {
     /// Whether a client has presented it. This may read a file.
     boolean matches(String presented);
+
+    /// Whether any text would match now. This may read a file.
+    boolean isUsable();
 }

@@ -5,7 +5,6 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -63,17 +62,33 @@ final class CrossSiteFilter extends Handler.Wrapper {
         String origin = Objects.requireNonNullElse(request.getHeaders().get(HttpHeader.ORIGIN), "");
         if (isChangeFromOtherSite(request)) {
             boolean isApiCall = isDashboardCall(request, path(request));
-            if (!isApiCall || !isAllowed(origin, request)) {
+            if (!isApiCall || !others.allow(origin)) {
+                if (isApiCall) {
+                    others.triedToWrite(origin);
+                }
                 security.countForbidden();
                 reject(path(request), others.refused(origin, isApiCall), response, callback);
                 return true;
             }
-            others.wrote(origin);
         }
+        if (isPreflightOfChange(request) && !others.allow(origin)) {
+            others.triedToWrite(origin);
+        }
+        boolean asksForCors =
+                request.getHeaders().contains(HttpHeader.ORIGIN)
+                        || request.getMethod().equals("OPTIONS");
         return super.handle(
-                request,
-                others.areNamed() ? limitedTo(origin, request, response) : response,
-                callback);
+                request, asksForCors ? limitedTo(origin, request, response) : response, callback);
+    }
+
+    private boolean isPreflightOfChange(Request request) {
+        if (!request.getMethod().equals("OPTIONS")) {
+            return false;
+        }
+        String method = request.getHeaders().get(HttpHeader.ACCESS_CONTROL_REQUEST_METHOD);
+        return method != null
+                && !SAFE_METHODS.contains(method)
+                && path(request).startsWith("/api/v2/");
     }
 
     private boolean isChangeFromOtherSite(Request request) {
@@ -95,9 +110,14 @@ final class CrossSiteFilter extends Handler.Wrapper {
                         if (!field.is(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN.asString())) {
                             return field;
                         }
-                        return others.allow(origin)
-                                ? new HttpField(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
-                                : null;
+                        if (others.allow(origin)) {
+                            return new HttpField(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN, origin);
+                        }
+                        if (Browsers.sent(request.getHeaders())
+                                && isCrossSite(request, path(request))) {
+                            others.hidFrom(origin);
+                        }
+                        return null;
                     }
                 };
         return new Response.Wrapper(request, response) {
@@ -109,6 +129,11 @@ final class CrossSiteFilter extends Handler.Wrapper {
     }
 
     private String path(Request request) {
+        return path(request, prefix);
+    }
+
+    /// The path below the route prefix; empty if it is outside.
+    static String path(Request request, String prefix) {
         String path = Objects.requireNonNullElse(Request.getPathInContext(request), "");
         return path.startsWith(prefix + "/") ? path.substring(prefix.length()) : "";
     }
@@ -169,22 +194,14 @@ final class CrossSiteFilter extends Handler.Wrapper {
                 && (request.getMethod().equals("DELETE") || hasType(request, "application/json"));
     }
 
-    /// A named site may use credentials, as karma's server does when it relays a browser's request.
-    /// If no site is named, all are allowed as long as the request acts for no user.
-    private boolean isAllowed(String origin, Request request) {
-        if (others.areNamed()) {
-            return others.allow(origin);
-        }
-        return !security.requiresAuthentication() && !hasClientCertificate(request);
-    }
-
-    /// A sender that sets `Origin` must not lose alerts. A browser cannot send this request with a
-    /// stored password, because the preflight for JSON allows no credentials.
+    /// A sender that sets `Origin` must not lose alerts. A browser sends this request to another
+    /// site only after a preflight, which allows only named sites, and no stored password.
     private static boolean isAlertSender(Request request, String path) {
+        HttpFields headers = request.getHeaders();
         return path.equals("/api/v2/alerts")
                 && hasType(request, "application/json")
-                && request.getHeaders().contains(HttpHeader.AUTHORIZATION)
-                && !request.getHeaders().contains(SITE);
+                && (headers.contains(HttpHeader.AUTHORIZATION) || !Browsers.sent(headers))
+                && !headers.contains(SITE);
     }
 
     private static boolean hasType(Request request, String type) {
@@ -192,13 +209,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
         return given != null && given.split(";", 2)[0].strip().equalsIgnoreCase(type);
     }
 
-    private static boolean hasClientCertificate(Request request) {
-        return request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
-                        instanceof EndPoint.SslSessionData tls
-                && tls.peerCertificates() != null;
-    }
-
-    private static void reject(String path, String reason, Response response, Callback callback) {
+    static void reject(String path, String reason, Response response, Callback callback) {
         boolean json = path.startsWith("/api/tocsin/");
         response.setStatus(HttpStatus.FORBIDDEN_403);
         response.getHeaders()

@@ -30,7 +30,7 @@ public record HttpSettings(
                 getConcurrency,
                 timeout,
                 MemoryBudget.unlimited(),
-                new OtherSites(List.of(), InstantSource.system()));
+                new OtherSites(List.of(), new OwnNames(List::of), InstantSource.system()));
     }
 
     /// Copies the addresses.

@@ -95,7 +95,8 @@ final class JettyFactory extends AbstractServerFactory {
 
         router.setHandler(application);
         var paths = new PathNormalizer(settings.prefix(), router);
-        var guarded = new CrossSiteFilter(settings, security, security.guard(paths));
+        var sameSite = new CrossSiteFilter(settings, security, security.guard(paths));
+        var guarded = new RebindingFilter(settings, security, sameSite);
         var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
         server.setHandler(addGracefulHandler(new UnreadBodies(new FailedWrites(clients))));
         return server;

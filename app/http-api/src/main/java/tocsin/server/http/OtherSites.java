@@ -17,12 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 
-/// Which other sites may use the APIs through a visitor's browser. Without `--web.cors.origin` all
-/// may, and those that change something are reported. Thread-safe.
+/// Which other sites may use the APIs through a visitor's browser: only those that
+/// `--web.cors.origin` names. Refusals are reported, since one may be a dashboard. Thread-safe.
 public final class OtherSites implements Detector {
     private static final Logger LOG = LoggerFactory.getLogger(OtherSites.class);
-    private static final String ADVICE =
-            "Set --web.cors.origin to the sites that need access, or to an empty value for none.";
+    private static final String ADVICE = "If it is a dashboard, add it to --web.cors.origin.";
 
     /// A client chooses its origin, so it must not fill the log or the list.
     private static final int MAX_REPORTED = 20;
@@ -30,50 +29,66 @@ public final class OtherSites implements Detector {
     private static final Pattern REPORTABLE =
             Pattern.compile("[\\w+.-]{1,30}://[\\w.:\\[\\]-]{1,260}");
 
+    private static final Pattern REPORTABLE_NAME = Pattern.compile("[\\w.:\\[\\]-]{1,260}");
+
     private final List<Matcher> allowed;
+    private final OwnNames ownNames;
     private final InstantSource clock;
     private final Map<String, Instant> lastWrites = new ConcurrentSkipListMap<>();
-    private final Set<String> loggedRefusals = ConcurrentHashMap.newKeySet();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /// @param allowed the values of the flag; none if it is not set
-    public OtherSites(List<Matcher> allowed, InstantSource clock) {
+    public OtherSites(List<Matcher> allowed, OwnNames ownNames, InstantSource clock) {
+        this.ownNames = ownNames;
         this.allowed = allowed;
         this.clock = clock;
     }
 
-    /// Logs a warning if nothing keeps other sites out.
-    public void warnIfOpen(WebSecurity security) {
-        if (!areNamed() && !security.requiresAuthentication()) {
-            LOG.atWarn()
-                    .addKeyValue("manual", "/manual/guides/security.html#cross-site-requests")
-                    .log(
-                            "Any web page can read alerts and create silences through a visitor's"
-                                    + " browser. {}",
-                            ADVICE);
-        }
-    }
-
-    boolean areNamed() {
-        return !allowed.isEmpty();
+    OwnNames ownNames() {
+        return ownNames;
     }
 
     boolean allow(String origin) {
-        return !areNamed()
-                || (!origin.isEmpty() && allowed.stream().anyMatch(each -> each.matches(origin)));
+        return !origin.isEmpty() && allowed.stream().anyMatch(each -> each.matches(origin));
     }
 
-    /// Reports a write, unless the user has named its site.
-    void wrote(String origin) {
-        String site = name(origin);
-        if (!areNamed()
-                && (lastWrites.size() < MAX_REPORTED || lastWrites.containsKey(site))
-                && lastWrites.put(site, clock.instant()) == null) {
+    /// Logs the first response that a site's pages may not read.
+    void hidFrom(String origin) {
+        if (isFirst("read " + name(origin))) {
             LOG.atWarn()
-                    .addKeyValue("origin", site)
-                    .log(
-                            "A page of another site has sent a change to alerts or silences. {}",
-                            ADVICE);
+                    .addKeyValue("origin", name(origin))
+                    .log("A page of another site may not use the API. {}", ADVICE);
         }
+    }
+
+    /// Notes a refused change, or the refused preflight of one. Once the flag is set, the user has
+    /// chosen, and it is no problem.
+    void triedToWrite(String origin) {
+        String site = name(origin);
+        if (allowed.isEmpty()
+                && (lastWrites.size() < MAX_REPORTED || lastWrites.containsKey(site))) {
+            lastWrites.put(site, clock.instant());
+        }
+    }
+
+    /// Logs the first refusal of a host name.
+    ///
+    /// @return the text of the refusal, which needs no escaping in JSON
+    String refusedName(String authority) {
+        String name = REPORTABLE_NAME.matcher(authority).matches() ? authority : "this name";
+        String advice =
+                "If it is this server's address, set --web.external-url to it. Add further"
+                        + " addresses to --web.cors.origin, or set up a login.";
+        if (isFirst("name " + name)) {
+            LOG.atWarn()
+                    .addKeyValue("host", name)
+                    .log("A browser was refused because it used an unknown name. {}", advice);
+        }
+        return "without a login, browsers are not served under %s. %s".formatted(name, advice);
+    }
+
+    private boolean isFirst(String event) {
+        return logged.size() < 3 * MAX_REPORTED && logged.add(event);
     }
 
     /// Logs the first refused write of a site.
@@ -85,8 +100,8 @@ public final class OtherSites implements Detector {
         String advice =
                 "If that is this server's address behind a proxy, set --web.external-url to it, or"
                         + " make the proxy pass the Host header on."
-                        + (isApiCall ? " If it is a dashboard, add it to --web.cors.origin." : "");
-        if (loggedRefusals.size() < MAX_REPORTED && loggedRefusals.add(site)) {
+                        + (isApiCall ? " " + ADVICE : "");
+        if (isFirst("write " + site)) {
             LOG.atWarn()
                     .addKeyValue("origin", site)
                     .log("A change was refused because it came from another origin. {}", advice);
@@ -106,7 +121,9 @@ public final class OtherSites implements Detector {
                 .map(site ->
                         Problem.quiet(
                                 ProblemKind.CROSS_SITE_WRITE,
-                                "A page of " + site + " has sent a change to alerts or silences",
+                                "A page of "
+                                        + site
+                                        + " tried to change alerts or silences, and was refused",
                                 ADVICE))
                 .toList();
     }

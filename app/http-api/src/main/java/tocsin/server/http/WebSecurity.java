@@ -50,6 +50,14 @@ public interface WebSecurity {
     /// Whether requests must be authenticated now.
     boolean requiresAuthentication();
 
+    /// Whether only some may use the server now, by a login or by client certificates.
+    default boolean restrictsAccess() {
+        return requiresAuthentication();
+    }
+
+    /// Sets where logouts are recorded. Call it before the server listens.
+    default void use(EndedSessions sessions) {}
+
     /// Reports the label of the roles' scopes, if they have any, now and after each change.
     default void watchScopes(Consumer<String> watcher) {}
 

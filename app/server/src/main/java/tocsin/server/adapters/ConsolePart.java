@@ -1,17 +1,20 @@
 package tocsin.server.adapters;
 
 import tocsin.loop.LoopThread;
+import tocsin.server.http.EndedSessions;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.Member;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.notebooks.NotebookStore;
+import tocsin.server.sessions.ReplicatedSessions;
 
 import java.util.List;
 
-/// Connects the console's notebooks to the mesh.
+/// Connects the console's notebooks and ended sessions to the mesh.
 ///
 /// @param loops all event loops of the process
-public record ConsolePart(NotebookStore notebooks, List<LoopThread> loops) {
+public record ConsolePart(
+        NotebookStore notebooks, EndedSessions endedSessions, List<LoopThread> loops) {
     private static final int LOOP_LIMIT = 10_000;
 
     public static ConsolePart open(Member member, Lifecycle lifecycle) {
@@ -21,6 +24,7 @@ public record ConsolePart(NotebookStore notebooks, List<LoopThread> loops) {
                         "notebook loop", new LoopThread("notebooks", LOOP_LIMIT, member.clock()));
         return new ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.self())).join(),
+                loop.ask(() -> new ReplicatedSessions(mesh, loop)).join(),
                 lifecycle.open(LoopThread.class));
     }
 }

@@ -147,7 +147,6 @@ public final class Demo {
                     .subList(0, member)
                     .forEach(port -> line.add("--cluster.peer=" + LOOPBACK + port));
         }
-        line.add("--web.cors.origin=");
         line.addAll(flags);
         return line.toArray(String[]::new);
     }

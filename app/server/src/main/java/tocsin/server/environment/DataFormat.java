@@ -31,6 +31,7 @@ import tocsin.server.member.configuration.VariablesSchema;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
+import tocsin.server.sessions.EndedSessionSchema;
 import tocsin.server.shadow.ObservationSchema;
 import tocsin.server.shadow.rules.ComparisonSchema;
 import tocsin.silence.RecurringSchema;
@@ -72,6 +73,7 @@ public final class DataFormat {
                         new DeferredSchema(),
                         new DutySchema(),
                         new ElectionSchema(),
+                        new EndedSessionSchema(),
                         new GroupSchema(),
                         new HistorySchema(),
                         new IncidentSchema(Duration.ZERO),

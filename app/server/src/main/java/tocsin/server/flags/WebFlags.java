@@ -53,8 +53,8 @@ final class WebFlags {
             names = "--web.cors.origin",
             paramLabel = "REGEX",
             description =
-                    "Other sites whose pages may use the APIs, such as https://grafana.example;"
-                            + " empty for none (default: all). May be repeated.")
+                    "Other sites whose pages may use the APIs, such as https://karma.example"
+                            + " (default: none). May be repeated.")
     List<String> corsOrigins = new ArrayList<>();
 
     @Option(

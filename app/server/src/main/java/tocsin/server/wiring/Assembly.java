@@ -151,7 +151,14 @@ public final class Assembly {
                         new CalendarDownloads(network),
                         lifecycle);
         var environment =
-                new ProcessEnvironment(options, home, budget, outputs, lifecycle, registry);
+                new ProcessEnvironment(
+                        options,
+                        home,
+                        budget,
+                        outputs,
+                        security::restrictsAccess,
+                        lifecycle,
+                        registry);
         Member member = Member.open(settings, environment, config);
 
         warnings.loaded();
@@ -178,6 +185,7 @@ public final class Assembly {
                 ShadowRulesPart.open(
                         member.mesh(), shadowed, first.own(), budget, lifecycle, registry);
         ConsolePart console = ConsolePart.open(member, lifecycle);
+        security.use(console.endedSessions());
         registry.register(new TeamMetrics(member.teams()));
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
 
@@ -224,8 +232,7 @@ public final class Assembly {
                         Instant.now());
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(member.health()::diskError));
-        var otherSites = new OtherSites(options.web().corsOrigins(), InstantSource.system());
-        otherSites.warnIfOpen(security);
+        OtherSites otherSites = WebSetup.otherSites(options.web());
         HttpSettings web = WebSetup.settings(options.web()).withMemory(budget).allowing(otherSites);
         List<Object> pages =
                 routes.pages(
@@ -259,7 +266,7 @@ public final class Assembly {
         member.start(
                 served,
                 shadowRules::rulesLoaded,
-                List.of(configMonitor, problems, otherSites),
+                List.of(configMonitor, problems, otherSites, environment.shutOutPeers()),
                 variables::awaitCompared);
         reloader.started(files);
         if (isFromCopy) {

@@ -1,6 +1,7 @@
 package tocsin.server.wiring;
 
 import com.codahale.metrics.health.HealthCheckRegistry;
+import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -15,8 +16,11 @@ import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.OtherSites;
+import tocsin.server.http.OwnNames;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.http.security.LiveWebConfig;
+import tocsin.server.http.security.NoWebConfig;
 import tocsin.server.http.security.ProbeServer;
 import tocsin.server.http.security.SecurityEnvironment;
 import tocsin.server.lifecycle.Lifecycle;
@@ -27,6 +31,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Turns the web flags into listeners and their security.
@@ -38,7 +44,7 @@ final class WebSetup {
     static WebSecurity security(Options options, Network network, PrometheusRegistry registry)
             throws StartException {
         if (options.web().configFile().isEmpty()) {
-            return WebSecurity.open(externalUrl(options, false));
+            return new NoWebConfig(settings(options.web()).prefix(), externalUrl(options, false));
         }
         SavedSnapshot.ofWebConfiguration(options).checkWebChange(options.web().configFile().get());
         try {
@@ -74,6 +80,20 @@ final class WebSetup {
                                 .orElse("")),
                 HttpSettings.getConcurrency(web.getConcurrency()),
                 web.timeout());
+    }
+
+    /// The other sites that may use the member, and its own names.
+    static OtherSites otherSites(Options.Web web) {
+        // The full name of the host needs a DNS lookup, which must not delay the start.
+        var names = new OwnNames(Suppliers.memoize(() -> hostNames(web)));
+        return new OtherSites(web.corsOrigins(), names, InstantSource.system());
+    }
+
+    private static List<String> hostNames(Options.Web web) {
+        var names = new ArrayList<>(List.of(Networks.hostName()));
+        names.add(Networks.fullHostName());
+        web.listen().forEach(address -> names.add(address.host()));
+        return names;
     }
 
     static HttpServer listen(

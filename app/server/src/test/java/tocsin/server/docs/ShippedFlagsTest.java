@@ -21,7 +21,7 @@ final class ShippedFlagsTest {
         "deploy/compose/compose.yaml, command:, volumes:",
         "docs/guides/switch-compose.md, command:, volumes:"
     })
-    void theFlagsAreValidAndKeepOtherSitesOut(String file, String start, String end) {
+    void theFlagsAreValidAndAllowNoOtherSite(String file, String start, String end) {
         String text = Manual.read(Manual.ROOT.resolve(file)).split(start, 2)[1].split(end, 2)[0];
         String[] flags =
                 Pattern.compile("--[^\\s\"]+")
@@ -29,7 +29,7 @@ final class ShippedFlagsTest {
                         .results()
                         .map(MatchResult::group)
                         .toArray(String[]::new);
-        assertThat(flags).contains("--web.cors.origin=");
+        assertThat(flags).noneMatch(flag -> flag.startsWith("--web.cors.origin"));
         assertThat(CommandLineReader.read(flags))
                 .isInstanceOf(CommandLineReader.Request.Serve.class);
     }

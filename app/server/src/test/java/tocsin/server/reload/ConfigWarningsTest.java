@@ -80,7 +80,8 @@ class ConfigWarningsTest {
         Path web =
                 Files.writeString(
                         root.resolve("web.yml"),
-                        "bearer_tokens: {operator: {token: '${OPERATOR_TOKEN}'}}");
+                        "bearer_tokens: {operator: {token: '${OPERATOR_TOKEN}'}, b: {token:"
+                                + " 0123456789abcdef}}");
         try (var site = new Installation(root)) {
             Endpoint api = site.tocsin("data", "--web.config.file=" + web);
             eventually(() ->
@@ -90,7 +91,7 @@ class ConfigWarningsTest {
                                                     "GET",
                                                     PROBLEMS,
                                                     "Authorization",
-                                                    "Bearer ${OPERATOR_TOKEN}")
+                                                    "Bearer 0123456789abcdef")
                                             .body())
                             .contains("web.yml:1")
                             .doesNotContainIgnoringCase("operator"));
@@ -99,7 +100,7 @@ class ConfigWarningsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--log.level=info,*,200",
+        "--log.level=info,,403",
         "--web.cors.origin=,,403",
         "--web.cors.origin=https://wall,,403",
         "--web.cors.origin=https://(a|wall).example,https://wall.example,200"
@@ -145,7 +146,7 @@ class ConfigWarningsTest {
                                             api.url())
                                     .statusCode())
                     .isEqualTo(200);
-            if ("*".equals(allowed)) {
+            if (!flag.startsWith("--web.cors.origin")) {
                 eventually(() ->
                         assertThat(api.get(PROBLEMS))
                                 .contains("cross_site_write", "https://wall.example"));

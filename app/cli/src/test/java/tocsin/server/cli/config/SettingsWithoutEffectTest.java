@@ -78,11 +78,12 @@ tocsin.yml | alerting: {alertmanagers: [{dns_sd_configs: [{names: [a], port: 909
 tocsin.yml | silences: {notices: {copy_labels: [team]}} | set created
 tocsin.yml | destinations: {allow: [10.0.0.0/8], deny: [10.1.0.0/16]} | overrides its entry 10.1.0.0/16
 tocsin.yml | external_labels: {site: "${NO_SUCH_SITE}"} | ${NO_SUCH_SITE} stays as text
-tocsin.yml | on_call: {heartbeats: {a: {timeout: 1h, token: "$(HEARTBEAT_SECRET)"}}} | token: the variable is not expanded
+tocsin.yml | on_call: {heartbeats: {a: {timeout: 1h, token: "$(HEARTBEAT_SECRET)"}}} | token: the variable is not expanded, so this secret admits nobody
 alertmanager.yml | global: {smtp_auth_password: $MAIL_SECRET} | set expand_env
 alertmanager.yml | templates: [absent.tmpl] | no file matches
 rules/a.yml | concurrency: 2 | concurrency: has no effect
-web.yml | bearer_tokens: {a: {token: "${OPERATOR_SECRET}"}} | token: the variable is not expanded
+web.yml | bearer_tokens: {a: {token: "${OPERATOR_SECRET}"}} | token: the variable is not expanded, so this secret admits nobody
+web.yml | bearer_tokens: {a: {token: "{{ operator_secret }}"}} | token: the variable is not expanded, so this secret admits nobody
 web.yml | rate_limit: {burst: 5} | without interval
 web.yml | tls_server_config: {client_allowed_sans: [a]} | TLS is off
 web.yml | http_server_config: {http2: true} | needs TLS

@@ -4,6 +4,7 @@ import tocsin.config.web.Role;
 import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.internal.Token;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RouteTokens;
 
@@ -16,28 +17,45 @@ import java.util.regex.Pattern;
 /// Admits a heartbeat's token to its own ping, and a schedule's to its own export.
 public record OnCallTokens(Heartbeats heartbeats, Rosters rosters) implements RouteTokens {
     private static final Pattern PING =
-            Pattern.compile("(?:/api/tocsin/v1|/v2)/heartbeats/(.+)/ping");
+            Pattern.compile("(?:/api/tocsin/v1|/v2)/heartbeats/(.+)/ping/?");
 
     private static final Pattern EXPORT =
-            Pattern.compile("/api/tocsin/v1/schedules/(.+)/calendar\\.ics");
+            Pattern.compile("/api/tocsin/v1/schedules/(.+)/calendar\\.ics/?");
 
     @Override
     public Optional<Caller> authenticate(
             String method, String path, Supplier<List<String>> presented) {
+        Caller caller =
+                PING.matcher(path).matches()
+                        ? new Caller("heartbeat", Role.SENDER)
+                        : new Caller("calendar", Role.VIEWER);
+        return tokenOf(method, path)
+                .filter(token -> presented.get().stream().anyMatch(token::matches))
+                .map(_ -> caller);
+    }
+
+    @Override
+    public boolean refuses(String method, String path, Supplier<List<String>> presented) {
+        Optional<Token> token = tokenOf(method, path);
+        if (token.isEmpty()) {
+            return false;
+        }
+        List<String> given = presented.get();
+        // Nothing shows that a token is wrong while its file is unreadable, and refusing would
+        // page.
+        return !given.isEmpty()
+                && token.get().isUsable()
+                && given.stream().noneMatch(token.get()::matches);
+    }
+
+    private Optional<Token> tokenOf(String method, String path) {
         Matcher ping = PING.matcher(path);
         if (ping.matches()) {
-            return heartbeats
-                    .get(ping.group(1))
-                    .flatMap(Heartbeat::token)
-                    .filter(token -> presented.get().stream().anyMatch(token::matches))
-                    .map(_ -> new Caller("heartbeat", Role.SENDER));
+            return heartbeats.get(ping.group(1)).flatMap(Heartbeat::token);
         }
         Matcher export = EXPORT.matcher(path);
         if (export.matches() && (method.equals("GET") || method.equals("HEAD"))) {
-            return rosters.get(export.group(1))
-                    .flatMap(roster -> roster.schedule().exportToken())
-                    .filter(token -> presented.get().stream().anyMatch(token::matches))
-                    .map(_ -> new Caller("calendar", Role.VIEWER));
+            return rosters.get(export.group(1)).flatMap(roster -> roster.schedule().exportToken());
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package tocsin.server.http.security;
 
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.URIUtil;
@@ -11,8 +12,10 @@ import tocsin.config.web.Authentication.Oidc;
 import tocsin.config.web.Role;
 import tocsin.config.web.WebConfig;
 import tocsin.server.http.Caller;
+import tocsin.server.http.EndedSessions;
 import tocsin.server.http.RouteTokens;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /// Tries the configured authentication methods, and responds to requests that pass none.
@@ -30,6 +33,7 @@ final class Authenticator {
     private final AuthorizationHeader authorization;
     private volatile @Nullable OidcLogin currentLogin;
     private volatile RouteTokens routeTokens = RouteTokens.NONE;
+    private volatile @Nullable EndedSessions endedSessions;
 
     Authenticator(SecurityEnvironment environment, String externalUrl, WebConfigMetrics metrics) {
         this.environment = environment;
@@ -68,8 +72,10 @@ final class Authenticator {
                         .proxy()
                         .flatMap(proxy -> ProxyHeaders.authenticate(request, proxy))
                         .or(() -> authorization.authenticate(request, config))
-                        .or(() -> login.flatMap(oidc -> oidc.authenticate(request)))
                         .orElseGet(Access.Unauthenticated::new);
+        if (access instanceof Access.Unauthenticated && login.isPresent()) {
+            access = login.get().authenticate(request).orElse(access);
+        }
         return switch (access) {
             case Access.Granted(Caller caller) -> admit(request, caller);
             case Access.Forbidden(String reason) -> Optional.of(forbid(reason));
@@ -86,10 +92,24 @@ final class Authenticator {
         routeTokens = tokens;
     }
 
+    void use(EndedSessions sessions) {
+        endedSessions = sessions;
+    }
+
+    Handler refusingWrongTokens(Handler inner) {
+        return new WrongTokenFilter(environment.prefix(), () -> routeTokens, inner);
+    }
+
     private OidcLogin login(Oidc config) {
         OidcLogin login = currentLogin;
         if (login == null || !login.config().equals(config)) {
-            login = new OidcLogin(config, externalUrl, environment.network(), metrics);
+            login =
+                    new OidcLogin(
+                            config,
+                            externalUrl,
+                            environment.network(),
+                            metrics,
+                            () -> Objects.requireNonNull(endedSessions));
             currentLogin = login;
         }
         return login;

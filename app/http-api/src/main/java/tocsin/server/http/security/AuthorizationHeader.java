@@ -89,7 +89,7 @@ final class AuthorizationHeader {
                 LOG.atError()
                         .addKeyValue("name", token.name())
                         .addKeyValue("err", e.getMessage())
-                        .log("Bearer token is disabled until its file is fixed");
+                        .log("Bearer token is disabled until it is fixed");
             }
             return false;
         }

@@ -26,7 +26,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.text.ParseException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /// Keeps login state in the browser, encrypted and authenticated with the session secret. Any
@@ -51,6 +54,12 @@ final class EncryptedCookies {
     /// A cookie's name, and its path below the external URL.
     record CookieId(String name, String path) {}
 
+    /// An authentic cookie.
+    ///
+    /// @param id its random initialization vector. Unlike its text, which has several valid
+    ///   spellings, that cannot be changed without the secret
+    record Cookie<T>(String id, Instant expiry, T value) {}
+
     void write(Response response, CookieId key, Record value, Duration lifetime)
             throws LoginException {
         long now = clock.instant().getEpochSecond();
@@ -73,31 +82,37 @@ final class EncryptedCookies {
         set(response, key, text, lifetime);
     }
 
-    /// Returns empty if the cookie is missing, expired or not authentic.
+    /// Returns the cookies of a name that are authentic and have not expired.
     ///
     /// @param lifetime also ends a cookie that was written with a longer one
-    <T extends Record> Optional<T> read(
+    <T extends Record> List<Cookie<T>> read(
             Request request, CookieId key, Class<T> type, Duration lifetime) {
         return Request.getCookies(request).stream()
                 .filter(cookie -> cookie.getName().equals(key.name()))
                 .map(HttpCookie::getValue)
                 .filter(text -> text.length() <= MAX_LENGTH)
                 .flatMap(text -> decrypt(key, text, type, lifetime).stream())
-                .findFirst();
+                .toList();
     }
 
     void remove(Response response, CookieId key) {
         set(response, key, "", Duration.ZERO);
     }
 
-    private <T> Optional<T> decrypt(CookieId key, String text, Class<T> type, Duration lifetime) {
+    private <T> Optional<Cookie<T>> decrypt(
+            CookieId key, String text, Class<T> type, Duration lifetime) {
         try {
             JWEObject encrypted = JWEObject.parse(text);
             encrypted.decrypt(new DirectDecrypter(encryptionKey(key)));
             JsonNode content = JSON.readTree(encrypted.getPayload().toString());
-            return isValid(content, lifetime)
-                    ? Optional.of(JSON.treeToValue(content.path("value"), type))
-                    : Optional.empty();
+            if (!isValid(content, lifetime)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new Cookie<>(
+                            HexFormat.of().formatHex(encrypted.getIV().decode()),
+                            Instant.ofEpochSecond(content.path("exp").asLong()),
+                            JSON.treeToValue(content.path("value"), type)));
         } catch (IOException | JOSEException | ParseException | RuntimeException _) {
             // The parser reports some malformed headers with unchecked exceptions.
             return Optional.empty();

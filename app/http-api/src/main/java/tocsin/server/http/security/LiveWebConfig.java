@@ -14,6 +14,7 @@ import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
 import tocsin.files.internal.FileSnapshot;
 import tocsin.http.FileVersion;
+import tocsin.server.http.EndedSessions;
 import tocsin.server.http.RouteTokens;
 import tocsin.server.http.WebSecurity;
 
@@ -244,6 +245,16 @@ public final class LiveWebConfig implements WebSecurity {
     }
 
     @Override
+    public boolean restrictsAccess() {
+        return inEffect(config()).restrictsAccess();
+    }
+
+    @Override
+    public void use(EndedSessions sessions) {
+        authenticator.use(sessions);
+    }
+
+    @Override
     public void admit(RouteTokens tokens) {
         authenticator.admit(tokens);
     }
@@ -267,7 +278,7 @@ public final class LiveWebConfig implements WebSecurity {
     @Override
     public Handler guard(Handler inner) {
         return new Guard(
-                inner,
+                authenticator.refusingWrongTokens(inner),
                 this::config,
                 request -> tls.isEmpty() || refreshed(tls.get()).accepts(request),
                 authenticator,

@@ -12,17 +12,21 @@ import org.slf4j.spi.LoggingEventBuilder;
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.http.Network;
 import tocsin.server.http.Caller;
+import tocsin.server.http.EndedSessions;
 import tocsin.server.http.security.EncryptedCookies.CookieId;
 import tocsin.server.http.security.OidcClient.Attempt;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// The browser's side of OpenID Connect: the login routes and the session cookie.
@@ -41,6 +45,7 @@ public final class OidcLogin {
     private static final Logger LOG = LoggerFactory.getLogger(OidcLogin.class);
     private static final CookieId SESSION = new CookieId("tocsin_session", "");
     private static final Duration LOGIN_TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration ANY_LIFETIME = ChronoUnit.MILLENNIA.getDuration();
     private static final int MAX_CONCURRENT = 32;
 
     /// A path below the external URL that is safe in a header and fits into a cookie.
@@ -51,12 +56,19 @@ public final class OidcLogin {
     private final OidcClient client;
     private final EncryptedCookies cookies;
     private final WebConfigMetrics metrics;
+    private final Supplier<EndedSessions> ended;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
     /// Holds groups instead of a role, so that changes to `group_roles` apply to open sessions.
     record Session(String user, List<String> groups) {}
 
-    OidcLogin(Oidc config, String externalUrl, Network network, WebConfigMetrics metrics) {
+    OidcLogin(
+            Oidc config,
+            String externalUrl,
+            Network network,
+            WebConfigMetrics metrics,
+            Supplier<EndedSessions> ended) {
+        this.ended = ended;
         this.config = config;
         this.externalUrl = externalUrl;
         this.metrics = metrics;
@@ -70,10 +82,31 @@ public final class OidcLogin {
 
     /// Returns empty without a session that grants a role. A new login then fetches the current
     /// groups.
-    Optional<Access> authenticate(Request request) {
-        return cookies.read(request, SESSION, Session.class, config.sessionDuration())
-                .map(this::access)
-                .filter(Access.Granted.class::isInstance);
+    Optional<Access> authenticate(Request request) throws InterruptedException {
+        for (var cookie : cookies.read(request, SESSION, Session.class, config.sessionDuration())) {
+            if (!ended.get().contains(cookie.id())) {
+                return Optional.of(access(cookie.value())).filter(Access.Granted.class::isInstance);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Reply logOut(Request request, Response response) throws InterruptedException {
+        cookies.remove(response, SESSION);
+        try {
+            // A session that a shorter session_duration has ended would return with a longer one.
+            for (var cookie : cookies.read(request, SESSION, Session.class, ANY_LIFETIME)) {
+                ended.get().add(cookie.id(), cookie.expiry());
+            }
+            return page(200, "You are logged out of Tocsin.");
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("err", e.getMessage()).log("Recording a logout failed");
+            return page(
+                    503,
+                    "This browser is logged out, but a copy of its cookie may still work, because "
+                            + e.getMessage()
+                            + ".");
+        }
     }
 
     private Access access(Session session) {
@@ -103,8 +136,7 @@ public final class OidcLogin {
     /// Serves one of [#ROUTES].
     Reply serve(String path, Request request, Response response) throws InterruptedException {
         if (path.equals(LOGOUT)) {
-            cookies.remove(response, SESSION);
-            return page(200, "You are logged out of Tocsin.");
+            return logOut(request, response);
         }
         if (path.equals(LOGIN) && mayHaveFragment(request)) {
             return new Reply.FragmentPage(
@@ -146,12 +178,13 @@ public final class OidcLogin {
     private Reply complete(Request request, Response response)
             throws LoginException, InterruptedException {
         CookieId key = attemptKey(parameter(request, "state"));
-        Attempt attempt = cookies.read(request, key, Attempt.class, LOGIN_TIMEOUT).orElse(null);
-        if (attempt == null) {
+        var attempts = cookies.read(request, key, Attempt.class, LOGIN_TIMEOUT);
+        if (attempts.isEmpty()) {
             throw new LoginException(
                     400,
                     "it timed out, cookies are blocked, or the members' session secrets differ");
         }
+        Attempt attempt = attempts.getFirst().value();
         cookies.remove(response, key);
         String code = parameter(request, "code");
         if (code.isBlank()) {

@@ -134,7 +134,7 @@ class AlertPostHandlerTest {
                 .isEqualTo(200);
         assertThat(status(post(PATH + "/"))).isEqualTo(200);
         var headers = send(post(PATH).header("Origin", "http://other.example")).headers();
-        assertThat(headers.firstValue("Access-Control-Allow-Origin")).contains("*");
+        assertThat(headers.firstValue("Access-Control-Allow-Origin")).isEmpty();
         assertThat(headers.firstValue("Cache-Control")).contains("no-store");
         assertThat(alerting.alerts).hasSize(3);
     }

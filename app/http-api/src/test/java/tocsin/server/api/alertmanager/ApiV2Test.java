@@ -379,9 +379,9 @@ class ApiV2Test {
     }
 
     @Test
-    void otherOriginsMayReadAndPost() throws Exception {
+    void otherOriginsMayNeitherReadNorPost() throws Exception {
         HttpResponse<String> read = send(to("/receivers").header("Origin", "http://x"));
-        assertThat(read.headers().firstValue("Access-Control-Allow-Origin")).contains("*");
+        assertThat(read.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
         assertThat(read.headers().firstValue("Vary")).contains("Origin");
         HttpResponse<String> preflight =
                 send(
@@ -390,6 +390,7 @@ class ApiV2Test {
                                 .header("Access-Control-Request-Method", "POST")
                                 .method("OPTIONS", BodyPublishers.noBody()));
         assertThat(preflight.statusCode()).isEqualTo(204);
+        assertThat(preflight.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
         assertThat(preflight.headers().firstValue("Access-Control-Allow-Methods")).contains("POST");
     }
 }

@@ -149,7 +149,7 @@ final class QueryHandlersTest {
                             .header("Origin", "http://other.example");
             var get = client.send(request.build(), BodyHandlers.ofString());
             assertThat(get.body()).endsWith("{\"resultType\":\"scalar\",\"result\":[2,\"1\"]}}");
-            assertThat(get.headers().firstValue("Access-Control-Allow-Origin")).contains("*");
+            assertThat(get.headers().firstValue("Access-Control-Allow-Origin")).isEmpty();
             var delete = client.send(request.DELETE().build(), BodyHandlers.ofString());
             assertThat(delete.statusCode()).isEqualTo(405);
             assertThat(delete.headers().firstValue("Allow")).contains("GET, POST");

@@ -88,7 +88,7 @@ final class CrossSiteFilterTest {
     }
 
     @Test
-    void theUpstreamApisKeepTheirCors() throws Exception {
+    void anotherSiteMayPostOnlyQueries() throws Exception {
         assertThat(open.send("POST", "/api/v1/query", "Origin", OTHER).statusCode()).isEqualTo(404);
         assertThat(
                         open.send(
@@ -99,7 +99,7 @@ final class CrossSiteFilterTest {
                                         "Content-Type",
                                         "application/json")
                                 .statusCode())
-                .isEqualTo(404);
+                .isEqualTo(403);
         assertThat(open.send("POST", "/api/v2/silences", "Origin", OTHER).statusCode())
                 .isEqualTo(403);
         assertThat(open.send("POST", "/api/tocsin/v1/acks", "Origin", OTHER).body())
@@ -109,7 +109,7 @@ final class CrossSiteFilterTest {
     /// Over plain HTTP a browser sends no `Sec-Fetch-Site`, and nginx replaces `Host`.
     @Test
     void behindAProxyTheRefusalNamesTheOriginAndTheSetting() throws Exception {
-        String proxy = "http://alerts.example:8080";
+        String proxy = "http://alerts.internal:8080";
         assertThat(open.send("POST", "/whoami", "Origin", proxy).body())
                 .contains(proxy, "--web.external-url")
                 .doesNotContain("--web.cors.origin");
@@ -117,7 +117,7 @@ final class CrossSiteFilterTest {
                 .contains("an unnamed site");
 
         String[] forwarded = {
-            "X-Forwarded-Host", "alerts.example:8080, inner.example", "Origin", proxy
+            "X-Forwarded-Host", "alerts.internal:8080, inner.internal", "Origin", proxy
         };
         assertThat(open.send("POST", "/whoami", forwarded).statusCode()).isEqualTo(200);
         forwarded[3] = OTHER;

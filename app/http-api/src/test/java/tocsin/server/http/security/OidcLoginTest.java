@@ -178,6 +178,32 @@ class OidcLoginTest {
     }
 
     @Test
+    void aLogoutEndsThatSessionInEverySpellingAndNoOther() throws Exception {
+        configure("default_role: viewer");
+        String[] ended = cookie(logIn(claims -> claims));
+        String[] other = cookie(logIn(claims -> claims));
+        // The last character of the tag has unused bits.
+        int last = ended[1].length() - 1;
+        String[] respelled = {
+            "Cookie", ended[1].substring(0, last) + (char) (ended[1].charAt(last) + 1)
+        };
+        assertThat(server.whoAmI(respelled)).endsWith("viewer");
+
+        assertThat(server.send("POST", "/-/logout", ended).statusCode()).isEqualTo(200);
+
+        assertThat(server.whoAmI(ended)).isEqualTo("Unauthorized");
+        assertThat(server.whoAmI(respelled)).isEqualTo("Unauthorized");
+        assertThat(server.whoAmI(other)).endsWith("viewer");
+    }
+
+    @Test
+    void aSessionSecretThatIsAVariableAdmitsNobody() throws Exception {
+        Files.writeString(folder.resolve("secret"), "${TOCSIN_SESSION_SECRET}");
+        assertThat(server.send("GET", "/-/login").body())
+                .contains("the session secret cannot be used");
+    }
+
+    @Test
     void aLoginNeverReturnsToAnotherSite() throws Exception {
         for (String next : List.of("https://other.example", "@other.example", "/%0D%0Aa:b")) {
             assertThat(location(logIn("/-/login?next=" + next, claims -> claims)))

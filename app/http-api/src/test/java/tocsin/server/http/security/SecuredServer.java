@@ -12,27 +12,35 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Matcher;
 import tocsin.server.http.Caller;
+import tocsin.server.http.EndedSessions;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.OlderMembers;
 import tocsin.server.http.OtherSites;
+import tocsin.server.http.OwnNames;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// A server on loopback with a web configuration, whose route `/whoami` names the caller.
 public final class SecuredServer implements AutoCloseable {
@@ -77,6 +85,8 @@ public final class SecuredServer implements AutoCloseable {
         var metrics = new PrometheusRegistry();
         var environment =
                 new SecurityEnvironment("/alerts", _ -> EXTERNAL_URL, network, new Random(1));
+        LiveWebConfig security = LiveWebConfig.open(file, environment, metrics);
+        security.use(new SessionsInMemory());
         server =
                 HttpServer.start(
                         new HttpSettings(
@@ -84,8 +94,12 @@ public final class SecuredServer implements AutoCloseable {
                                         "/alerts",
                                         8,
                                         Duration.ZERO)
-                                .allowing(new OtherSites(List.of(otherSites), clock)),
-                        LiveWebConfig.open(file, environment, metrics),
+                                .allowing(
+                                        new OtherSites(
+                                                List.of(otherSites),
+                                                new OwnNames(() -> List.of("mon1.example.org")),
+                                                clock)),
+                        security,
                         List.of(
                                 new Errors(List.of()),
                                 new WhoAmI(),
@@ -93,6 +107,33 @@ public final class SecuredServer implements AutoCloseable {
                                 new OlderMembers(() -> olderMembers),
                                 new tocsin.server.http.MetricsPage(metrics)),
                         metrics);
+    }
+
+    private static final class SessionsInMemory implements EndedSessions {
+        private final Set<String> ended = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public boolean contains(String session) {
+            return ended.contains(session);
+        }
+
+        @Override
+        public void add(String session, Instant expiry) {
+            ended.add(session);
+        }
+    }
+
+    /// Sends a request with exactly these header lines, and returns the whole response.
+    String raw(String methodAndPath, String... headers) throws IOException {
+        try (var socket = new Socket("127.0.0.1", server.addresses().getFirst().getPort())) {
+            String head =
+                    methodAndPath.replace(" ", " /alerts")
+                            + " HTTP/1.1\r\n"
+                            + String.join("\r\n", headers);
+            socket.getOutputStream().write((head + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /// An environment for configurations without `oidc`.

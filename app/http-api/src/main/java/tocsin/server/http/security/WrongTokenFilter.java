@@ -1,0 +1,47 @@
+package tocsin.server.http.security;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.URIUtil;
+
+import tocsin.server.http.Caller;
+import tocsin.server.http.RouteTokens;
+
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/// Refuses a wrong [route token][RouteTokens] in a request that no login has authenticated.
+final class WrongTokenFilter extends Handler.Wrapper {
+    private final String prefix;
+    private final Supplier<RouteTokens> tokens;
+
+    WrongTokenFilter(String prefix, Supplier<RouteTokens> tokens, Handler inner) {
+        super(inner);
+        this.prefix = prefix;
+        this.tokens = tokens;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        String path = Objects.requireNonNullElse(Request.getPathInContext(request), "");
+        if (request.getAttribute(Caller.ATTRIBUTE) == null
+                && path.startsWith(prefix + "/")
+                && tokens.get()
+                        .refuses(
+                                request.getMethod(),
+                                URIUtil.decodePath(path.substring(prefix.length())),
+                                () -> PresentedTokens.of(request))) {
+            response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"Tocsin\"");
+            new Reply.Text(
+                            HttpStatus.UNAUTHORIZED_401,
+                            "the token is not the one that on_call in tocsin.yml has for this path")
+                    .send(response, callback);
+            return true;
+        }
+        return super.handle(request, response, callback);
+    }
+}
