@@ -13,8 +13,6 @@ services:
       - --cluster.listen-address=
       - --prometheus.url=http://prometheus:9090
       - --web.external-url=http://localhost:9093
-      # No other site may call the API through a visitor's browser.
-      - --web.cors.origin=
     volumes:
       - ./tocsin:/etc/tocsin:ro
       - tocsin-data:/data

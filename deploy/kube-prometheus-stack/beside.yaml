@@ -10,9 +10,6 @@ extraVolumeMounts:
 # Messages and the console draw graphs from the stack's Prometheus.
 prometheusUrls: [http://kube-prometheus-stack-prometheus:9090]
 
-# No other site may call the API from a browser. List the origin of a dashboard that must.
-corsOrigin: ""
-
 # As in the stack, all AlertmanagerConfig objects apply. Like the Operator, the sidecar may then read every Secret.
 alertmanagerConfigSelector: {}
 alertmanagerConfigNamespaceSelector: {}

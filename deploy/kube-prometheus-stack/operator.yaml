@@ -19,5 +19,3 @@ alertmanager:
       - {name: config.keep-last-valid}
       # Messages and the console draw graphs from the stack's Prometheus.
       - {name: prometheus.url, value: "http://kube-prometheus-stack-prometheus:9090"}
-      # No other site may call the API from a browser. The Operator cannot pass an empty value.
-      - {name: web.cors.origin, value: "^$"}

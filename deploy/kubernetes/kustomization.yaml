@@ -7,8 +7,6 @@ images:
 patches:
   - target: {kind: StatefulSet}
     patch: |
-      # No other site may call the API from a browser.
-      - {op: add, path: /spec/template/spec/containers/0/args/-, value: --web.cors.origin=}
       # Each member has the name of its pod.
       - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}}
       - {op: add, path: /spec/template/spec/containers/0/args/-, value: --cluster.peer-name=$(POD_NAME)}

@@ -4,9 +4,6 @@
 existingSecrets:
   alertmanager: {name: tocsin-routes, key: alertmanager.yml}
 
-# No other site may call the API from a browser. List the origin of a dashboard that must.
-corsOrigin: ""
-
 # Logs, the console and `explain` name a member after its pod, and not by a random ID.
 extraEnv:
   - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

@@ -112,7 +112,9 @@ class PackagesIT {
         assertThat(upgraded("true" + configure)).isEmpty();
 
         upgraded("dpkg --purge tocsin; test ! -e /etc/default/tocsin; dpkg -i ../*.deb");
-        assertThat(upgraded(". /etc/default/tocsin; echo $ARGS")).contains("--web.cors.origin= ");
+        assertThat(upgraded(". /etc/default/tocsin; echo $ARGS"))
+                .contains("--storage.path=/var/lib/tocsin ")
+                .doesNotContain("--web.cors.origin");
     }
 
     /// Runs alone, because the start-up cache gets only the CPU time that others leave.
