@@ -69,6 +69,26 @@ final class AccessByDefaultTest {
     }
 
     @Test
+    void aMemberThatAPeerHasAdmittedIsAdmittedToo() throws Throwable {
+        String web = "--web.config.file=" + Files.writeString(root.resolve("web.yml"), LOGIN);
+        List<String> addresses = List.of(address(), address(), address());
+        List<String> peers = addresses.stream().map(each -> "--cluster.peer=" + each).toList();
+        try (var site = new Installation(root)) {
+            Endpoint seed =
+                    site.tocsin(endpoint(), "a", addresses.get(0), web, peers.get(1), peers.get(2));
+            Endpoint b = site.tocsin(endpoint(), "b", addresses.get(1), web, peers.get(0));
+            Endpoint c = site.tocsin(endpoint(), "c", addresses.get(2), peers.get(0));
+            eventually(
+                    () -> assertThat(get(b, "/api/v2/status", TOKEN).body()).contains(addresses));
+
+            site.stop(seed);
+            String silence = c.silence("Later");
+            eventually(
+                    () -> assertThat(get(b, "/api/v2/silences", TOKEN).body()).contains(silence));
+        }
+    }
+
+    @Test
     void aTokenThatIsAVariableAdmitsNobody() throws Exception {
         List<String> variables =
                 List.of(
