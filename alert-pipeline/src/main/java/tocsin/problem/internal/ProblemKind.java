@@ -44,6 +44,7 @@ public enum ProblemKind {
     HEARTBEAT_MISSING(Level.WARNING, "on-call"),
     SCHEDULE_PROBLEM(Level.WARNING, "on-call"),
     JOINING(Level.WARNING, "cluster"),
+    PEER_SHUT_OUT(Level.WARNING, "cluster"),
     CONFIG_MISMATCH(Level.WARNING, "cluster"),
     NO_MAJORITY(Level.WARNING, "cluster"),
     STEPPED_ASIDE(Level.WARNING, "cluster"),

@@ -96,7 +96,7 @@ public record Options(
     /// @param timeout the request timeout; zero for none
     /// @param adminApi whether the TSDB admin API is enabled
     /// @param otlpReceiver whether OTLP ingestion is enabled
-    /// @param corsOrigins the other sites that may use the APIs; empty for all
+    /// @param corsOrigins the other sites that may use the APIs
     public record Web(
             List<HostPort> listen,
             Optional<String> externalUrl,
