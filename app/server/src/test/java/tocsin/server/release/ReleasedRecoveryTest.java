@@ -51,15 +51,19 @@ import java.util.stream.Stream;
 final class ReleasedRecoveryTest {
     private static final Duration DOWNTIME = Duration.ofSeconds(10);
 
-    /// When the release took the backup from which it was restored.
-    private static final Instant BACKUP = Instant.parse("2027-01-04T05:39:16Z");
-
     @Parameter private Recording recording;
     private DataFixture fixture;
 
     @BeforeEach
     void extract(@TempDir Path folder) throws IOException {
         fixture = recording.extract("-recovery", folder);
+    }
+
+    /// When the release took the backup from which it was restored. Those before 0.6.0 have no such
+    /// fixture.
+    private Instant backup() {
+        return Instant.parse(
+                recording.byRelease("", "", "2027-01-04T05:39:16Z", "2027-01-05T18:39:00Z"));
     }
 
     /// The marker of a restored fixture is that of this version's restore.
@@ -69,19 +73,24 @@ final class ReleasedRecoveryTest {
         if (recording.isBackup()) {
             assertThat(marked).isBetween(fixture.stopped().minusSeconds(30), fixture.stopped());
         } else {
-            assertThat(marked).isEqualTo(BACKUP);
+            assertThat(marked).isEqualTo(backup());
         }
     }
 
     @Test
     void theSecondPeriodOfUptimeBeganWithTheRestore() throws IOException {
+        int firstStart = recording.byRelease(0, 0, 8, 3);
         assertThat(new TreeMap<>(fixture.entries(new UptimeSchema())).entrySet())
                 .extracting(
                         each -> fixture.second(each.getKey()),
                         each -> fixture.second(each.getValue().end()),
                         each -> each.getValue().backup())
                 .containsExactly(
-                        tuple(8, 8, Optional.empty()), tuple(32, 156, Optional.of(BACKUP)));
+                        tuple(firstStart, firstStart, Optional.empty()),
+                        tuple(
+                                recording.byRelease(0, 0, 32, 13),
+                                recording.byRelease(0, 0, 156, 135),
+                                Optional.of(backup())));
     }
 
     /// Both come with a later start, but only one was last heard of before the restore.
