@@ -35,6 +35,7 @@ prometheusRules.namespaces: [m77031]
 prometheusRules.interval: 77032s
 prometheusRules.resources: {limits: {memory: 77033Mi}}
 ingress.enabled: true
+proxyHasLogin: true
 ingress.host: m77034.example.org
 ingress.className: m77035
 ingress.annotations: {note: m77036}
@@ -90,6 +91,7 @@ templates: {a.tmpl: m77071}
 keepLastValidConfig: false
 storage.emptyDir: {sizeLimit: 77072Mi}
 service.type: LoadBalancer
+proxyHasLogin: true
 service.annotations: {note: m77073}
 service.labels: {team: m77074}
 backup.enabled: true
@@ -104,6 +106,7 @@ backup.resources: {limits: {memory: 77080Mi}}
 backup.enabled: true
 backup.existingClaim: m77081
 service.type: LoadBalancer
+proxyHasLogin: true
 service.nodePort: 30082
 service.loadBalancerSourceRanges: [m77083]
 fullnameOverride: m77084

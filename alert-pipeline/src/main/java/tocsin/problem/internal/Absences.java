@@ -84,7 +84,8 @@ public final class Absences {
             if (absence.lastSeen().isAfter(known.absence().lastSeen())) {
                 write(absence, /* hasEnded= */ false);
             }
-        } else if (open().stream().filter(each -> each.kind().equals(absence.kind())).count() < MAX_OPEN) {
+        } else if (open().stream().filter(each -> each.kind().equals(absence.kind())).count()
+                < MAX_OPEN) {
             write(absence, /* hasEnded= */ false);
         }
     }

@@ -1,30 +1,32 @@
 package tocsin.problem.internal;
 
-import tocsin.replica.LoneReplication;
-
-import tocsin.testkit.SimLoop;
-
-import tocsin.labels.Labels;
-
-import java.time.Duration;
-
-import java.time.Instant;
-
-import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import tocsin.labels.Labels;
+import tocsin.replica.LoneReplication;
+import tocsin.testkit.SimLoop;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 class AbsencesTest {
     private static final ProblemKind WATCHDOG = ProblemKind.WATCHDOG_EXPIRED;
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
     private final SimLoop loop = new SimLoop(NOW);
-    private final Absences absences = new Absences(new LoneReplication(), loop, "a", () -> Optional.of("team"));
+    private final Absences absences =
+            new Absences(new LoneReplication(), loop, "a", () -> Optional.of("team"));
 
     private static Absence gone(ProblemKind kind, int minutesAgo, String... subject) {
-        return Absence.of(kind, Labels.of(subject), NOW.minus(Duration.ofMinutes(minutesAgo)), Labels.of("a", "ü"), "gone");
+        return Absence.of(
+                kind,
+                Labels.of(subject),
+                NOW.minus(Duration.ofMinutes(minutesAgo)),
+                Labels.of("a", "ü"),
+                "gone");
     }
 
     @Test
@@ -33,10 +35,16 @@ class AbsencesTest {
         loop.advance(Duration.ofSeconds(1));
 
         assertThat(absences.isRetired(gone(WATCHDOG, 11, "team", "shop", "site", "eu"))).isTrue();
-        assertThat(absences.isRetired(gone(WATCHDOG, 11, "team", "bank"))).as("another team's").isFalse();
+        assertThat(absences.isRetired(gone(WATCHDOG, 11, "team", "bank")))
+                .as("another team's")
+                .isFalse();
         assertThat(absences.isRetired(gone(WATCHDOG, 11))).as("the server's").isFalse();
-        assertThat(absences.isRetired(gone(WATCHDOG, 90, "team", "shop"))).as("an earlier death").isFalse();
-        assertThat(absences.isRetired(gone(WATCHDOG, -1, "team", "shop"))).as("a later death").isFalse();
+        assertThat(absences.isRetired(gone(WATCHDOG, 90, "team", "shop")))
+                .as("an earlier death")
+                .isFalse();
+        assertThat(absences.isRetired(gone(WATCHDOG, -1, "team", "shop")))
+                .as("a later death")
+                .isFalse();
     }
 
     @Test
@@ -56,6 +64,7 @@ class AbsencesTest {
         var retirement = new RetirementSchema.Entry(absence, NOW);
 
         assertThat(new AbsenceSchema().decode(new AbsenceSchema().encode(entry))).isEqualTo(entry);
-        assertThat(new RetirementSchema().decode(new RetirementSchema().encode(retirement))).isEqualTo(retirement);
+        assertThat(new RetirementSchema().decode(new RetirementSchema().encode(retirement)))
+                .isEqualTo(retirement);
     }
 }

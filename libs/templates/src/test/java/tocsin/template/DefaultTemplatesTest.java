@@ -3,7 +3,10 @@ package tocsin.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.AlarmText;
 import tocsin.labels.Labels;
 
 /// The default templates write, byte for byte, what upstream's write.
@@ -44,6 +47,36 @@ class DefaultTemplatesTest {
 
     private static String text(String name, TemplateData data) throws TemplateException {
         return Example.templates().expandText("{{ template \"" + name + "\" . }}", data);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "email.default.html",
+                "telegram.default.message",
+                "msteams.default.text",
+                "opsgenie.default.description"
+            })
+    void anAlarmIsPrintedWithoutItsRepetitions(String name) throws TemplateException {
+        Labels plain = Labels.of("summary", "The pager fails", "description", "Check it.");
+        assertThat(text(name, annotated(AlarmText.complete(plain))))
+                .isEqualTo(text(name, annotated(plain)));
+        assertThat(text(name, annotated(plain.with("message", "Check it."))))
+                .contains("message = Check it.");
+    }
+
+    private static TemplateData annotated(Labels annotations) {
+        var alert = Example.FIRING;
+        return Example.of(
+                Labels.EMPTY,
+                new TemplateData.AlertFacts(
+                        alert.status(),
+                        alert.labels(),
+                        annotations,
+                        alert.startsAt(),
+                        alert.endsAt(),
+                        alert.generatorUrl(),
+                        alert.fingerprint()));
     }
 
     @Test

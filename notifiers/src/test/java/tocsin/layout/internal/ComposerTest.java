@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
+import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 import tocsin.notify.internal.SendContext;
 import tocsin.notify.internal.SendDetails;
@@ -80,6 +82,23 @@ final class ComposerTest {
                         .map(each -> firing("alertname=A " + each))
                         .toArray(Alert[]::new);
         assertThat(compose(SendContext.FIRST, notification(alerts)).headline()).isEqualTo(headline);
+    }
+
+    @Test
+    void eachSentenceOfAnAlarmAppearsOnce() throws InterruptedException {
+        Labels text =
+                AlarmText.complete(
+                        Labels.of("summary", "The pager fails", "description", "Check it."));
+        Alert alarm =
+                firing(
+                        "alertname=TocsinReceiverFailing",
+                        "summary",
+                        text.get("summary"),
+                        "description",
+                        text.get("description"),
+                        "message",
+                        text.get("message"));
+        assertThat(text(alarm)).containsOnlyOnce("The pager fails").containsOnlyOnce("Check it.");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package tocsin.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static tocsin.simulation.ProblemSite.NO_RULES;
@@ -11,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
@@ -86,7 +85,12 @@ final class DeliveryProblemsTest {
 
     @Test
     void anUnknownSeverityThatOnlyFellToTheRootIsUrgent() {
-        start(1, ROUTES.replace("receiver: nobody", "receiver: chat"), "{}", Labels.of("alertname", "Down"), "chat");
+        start(
+                1,
+                ROUTES.replace("receiver: nobody", "receiver: chat"),
+                "{}",
+                Labels.of("alertname", "Down"),
+                "chat");
         assertThat(site.pass(20)).containsExactly("pager +" + FAILING);
     }
 

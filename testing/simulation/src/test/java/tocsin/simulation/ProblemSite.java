@@ -1,16 +1,14 @@
 package tocsin.simulation;
 
-import tocsin.server.member.Member;
-
-import tocsin.problem.internal.Absence;
-
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.notify.internal.SendDetails;
+import tocsin.problem.internal.Absence;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.server.member.Member;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -316,8 +316,15 @@ final class SenderProblemsTest {
     void aSilentSourceIsReportedAcrossDowntimeUntilItIsRetiredWithItsRules() {
         String silent = "TocsinSourceSilent";
         String inhibiting =
-                ROUTES + "  - {source_matchers: [alertname=%s], target_matchers: [alertname=Absent], equal: [cluster]}\n".formatted(silent);
-        site = new ProblemSite(3, inhibiting, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}", rule("Absent", "absent(up)"));
+                ROUTES
+                        + "  - {source_matchers: [alertname=%s], target_matchers: [alertname=Absent], equal: [cluster]}\n"
+                                .formatted(silent);
+        site =
+                new ProblemSite(
+                        3,
+                        inhibiting,
+                        "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}",
+                        rule("Absent", "absent(up)"));
         site.scrape("us", "up");
         site.scrape("eu", "up");
         site.pass(4);

@@ -19,6 +19,7 @@ paths:
     get: {summary: Health warnings, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
     post:
       summary: Retire the subject of a problem
+      x-example-status: 404
       requestBody:
         required: true
         content:

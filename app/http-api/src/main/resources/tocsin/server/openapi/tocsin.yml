@@ -69,6 +69,7 @@ paths:
   /api/tocsin/v1/problems/{id}/retire:
     post:
       summary: End the alarm about something that is gone on purpose
+      x-example-status: 404
       responses:
         "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Problem"}}}}
         default: {$ref: "#/components/responses/TocsinError"}

@@ -154,6 +154,19 @@ final class MessageActionsTest {
     }
 
     @Test
+    void aSigningSecretThatIsAnUnexpandedVariableSignsNothing() throws Throwable {
+        Files.writeString(folder.resolve("secret"), "${SLACK_SECRET}");
+        Files.writeString(
+                folder.resolve("team.yml"),
+                TEAM.replace("buttons: {", "buttons: {signing_secret_file: secret, "));
+        Endpoint member = site.tocsin("data");
+        member.fire("Disk/1");
+        String silence = slack.click(slack.await("/chat.postMessage", "tocsin:"), 1, "U1");
+
+        assertThat(slack.send(member, silence, "${SLACK_SECRET}", Instant.now())).isEqualTo(401);
+    }
+
+    @Test
     void aTeamsButtonActsOnlyWithinItsScopeEvenIfTheClickIsForged() throws Throwable {
         Files.writeString(
                 folder.resolve("shop.yml"),

@@ -149,6 +149,7 @@ final class ExampleMember implements AutoCloseable {
             case "outbox" -> outboxEntry();
             case "replay" -> finishedReplay();
             case "notebooks" -> notebook();
+            case "problems" -> "3fa9c2d41b7e5a60";
             case "receivers" -> "team";
             case "heartbeats" -> "backup";
             case "schedules" -> "database";

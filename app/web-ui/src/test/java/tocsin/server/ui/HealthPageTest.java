@@ -1,26 +1,19 @@
 package tocsin.server.ui;
 
-import tocsin.labels.Labels;
-
-import java.time.Instant;
-
-import java.util.Optional;
-
-import tocsin.problem.internal.Absence;
-
-import tocsin.problem.internal.ListedProblem;
-
-import tocsin.problem.internal.ProblemKind;
-
-import tocsin.problem.internal.Problem;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.BeforeEach;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import tocsin.labels.Labels;
+import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.internal.Problem;
+import tocsin.problem.internal.ProblemKind;
+
+import java.time.Instant;
+import java.util.Optional;
 
 /// The banner, and the page with its details.
 class HealthPageTest {
@@ -40,7 +33,14 @@ class HealthPageTest {
         for (int i = 0; i < 1000; i++) {
             Problem.State state = i == 700 ? Problem.State.FIRING : Problem.State.PENDING;
             Labels subject = Labels.of("receiver", "r" + i);
-            list(new Problem(ProblemKind.RECEIVER_FAILING, subject, state, "r" + i + " fails", "Check it."), Optional.empty());
+            list(
+                    new Problem(
+                            ProblemKind.RECEIVER_FAILING,
+                            subject,
+                            state,
+                            "r" + i + " fails",
+                            "Check it."),
+                    Optional.empty());
         }
         assertThat(site.get("/banner").body())
                 .contains("r700 fails (and 999 more)", "980 more of this kind")
@@ -51,11 +51,14 @@ class HealthPageTest {
     @Test
     void aButtonRetiresADeadSenderOnce() throws Exception {
         ProblemKind kind = ProblemKind.WATCHDOG_EXPIRED;
-        var absence = Absence.of(kind, Labels.of("site", "eu"), Instant.EPOCH, Labels.EMPTY, "<eu> is gone");
+        var absence =
+                Absence.of(
+                        kind, Labels.of("site", "eu"), Instant.EPOCH, Labels.EMPTY, "<eu> is gone");
         list(absence.problem(kind, Problem.State.FIRING, "Check it."), Optional.of(absence));
 
         assertThat(site.get("/banner").body()).contains("value=\"" + absence.id() + "\">Retire");
-        assertThat(site.post("/banner", "id=" + absence.id()).body()).contains("Retired: &lt;eu&gt; is gone", "No problems found");
+        assertThat(site.post("/banner", "id=" + absence.id()).body())
+                .contains("Retired: &lt;eu&gt; is gone", "No problems found");
         assertThat(site.post("/banner", "id=" + absence.id()).statusCode()).isEqualTo(404);
     }
 }

@@ -115,7 +115,8 @@ final class CheckConfigTest {
                     telegram_configs: [{bot_token: a, chat_id: 1}] | telegram_configs: [{bot_token: a, chat_id: 2}] | true
                     pagerduty_configs: [{routing_key: a}] | pagerduty_configs: [{routing_key: b}] | false
                     """)
-    void integrationsWithOneEndpointBreakTogether(String loud, String quiet, boolean isShared) throws IOException {
+    void integrationsWithOneEndpointBreakTogether(String loud, String quiet, boolean isShared)
+            throws IOException {
         Path routing =
                 Files.writeString(
                         folder.resolve("alertmanager.yml"),
@@ -128,7 +129,11 @@ final class CheckConfigTest {
                         """
                                 .formatted(loud, quiet));
         assertThat(CliRun.of("check-config", routing.toString()).out())
-                .contains("If the receiver \"loud\" breaks, " + (isShared ? "nobody will hear of it; name another" : "TocsinReceiverFailing will go to \"quiet\""));
+                .contains(
+                        "If the receiver \"loud\" breaks, "
+                                + (isShared
+                                        ? "nobody will hear of it; name another"
+                                        : "TocsinReceiverFailing will go to \"quiet\""));
     }
 
     private CliRun checkProblems(String routes, String section, String... command)

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.variables.internal.Variables;
 import tocsin.config.web.Role;
 import tocsin.http.Secret;
 import tocsin.incident.Acknowledgements;
@@ -149,6 +150,9 @@ public final class SlackResource {
 
     private static boolean verify(SlackSignature signature, Secret secret, byte[] body) {
         try {
+            if (Variables.isPlaceholder(secret.reveal())) {
+                throw new IOException(Variables.ADMITS_NOBODY);
+            }
             return signature.matches(secret, body);
         } catch (IOException e) {
             LOG.atWarn()
