@@ -84,7 +84,7 @@ public record AlarmRouter(
 
     /// Whether the loss of an alert may wake a person.
     public boolean isUrgent(Labels alert) {
-        return new Urgency(routes, audience).isUrgent(alert);
+        return new LossUrgency(routes, audience).isUrgent(alert);
     }
 
     /// The receivers through which a person would get an alarm.

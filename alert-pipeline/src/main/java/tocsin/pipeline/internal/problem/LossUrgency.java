@@ -10,7 +10,7 @@ import java.util.List;
 /// Decides whether the loss of an alert may wake a person. A known severity decides. Otherwise the
 /// routes do: the alert is low if its author sent it only to chats or mail, while other alerts
 /// page.
-record Urgency(RouteFacts routes, Audience audience) {
+record LossUrgency(RouteFacts routes, Audience audience) {
     boolean isUrgent(Labels alert) {
         if (!AlarmLabels.isUrgent(alert)) {
             return false;
