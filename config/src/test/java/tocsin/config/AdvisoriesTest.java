@@ -45,6 +45,24 @@ class AdvisoriesTest {
         return problems.advisories().stream().map(String::valueOf).toList();
     }
 
+    @Test
+    void anOffice365ConnectorGetsAnAdvisoryAndAWorkflowNone() {
+        String text =
+                """
+                route: {receiver: a}
+                receivers:
+                - name: a
+                  msteamsv2_configs: [{webhook_url: 'https://teams.example/workflow'}]
+                  msteams_configs: [{webhook_url: 'https://teams.example/connector'}]
+                """;
+        assertThat(OfflineReader.with(Map.of()).read(Path.of("am.yml"), text, problems))
+                .isPresent();
+        assertThat(problems.advisories())
+                .singleElement()
+                .asString()
+                .contains("am.yml:5", "use its URL in msteamsv2_configs");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',

@@ -38,7 +38,7 @@ record MailLayout(Layout layout) {
     /// Gmail clips a mail at 102 KB. The rest is left for the headers and the pictures.
     private static final int MAX_BYTES = 80_000;
 
-    private static final Room ROOM = new Room(200, 10_000, MailLayout::fits);
+    private static final Room ROOM = new Room(200, 200, 10_000, MailLayout::fits);
 
     record Page(String colour, List<Row> rows) {}
 

@@ -24,6 +24,10 @@ import java.util.regex.Pattern;
 /// Classifies SMTP failures: 5xx replies are permanent; 4xx replies and network errors are retried.
 final class SmtpFailure {
     private static final Pattern REPLY = Pattern.compile("^([2-5]\\d\\d)[ -]");
+    private static final Pattern PASSWORDS_OFF =
+            Pattern.compile(
+                    "(?i)\\b5\\d\\d[ -]5\\.7\\.(30|139)\\b.*basic authentication is (not"
+                            + " supported|disabled)");
     private static final int MAX_CHAIN = 20;
 
     private SmtpFailure() {}
@@ -35,6 +39,12 @@ final class SmtpFailure {
         boolean network = chain.stream().anyMatch(IOException.class::isInstance);
         if (chain.stream().anyMatch(UnsendableException.class::isInstance)) {
             return new Refused(Reason.OTHER, cause);
+        }
+        if (PASSWORDS_OFF.matcher(cause).find()) {
+            return new Refused(
+                    Reason.AUTH_ERROR,
+                    "Microsoft 365 has turned off passwords for SMTP, so use smtp_auth_oauth2: "
+                            + cause);
         }
         if (code >= 500 && !network) {
             return new Refused(reason(code), cause);

@@ -29,6 +29,12 @@ public final class MsTeamsKind implements IntegrationKind {
                         settings.field("summary", "msteams.default.summary"),
                         settings.field("text", "msteams.default.text"),
                         CardButtons.read(settings));
+        fields.problems()
+                .advise(
+                        fields.node(),
+                        "Microsoft has ended Office 365 connectors, so these messages may not"
+                                + " arrive. Create a workflow in Teams, and use its URL in"
+                                + " msteamsv2_configs");
         settings.done("msteams");
         return settings.build(connector);
     }

@@ -22,7 +22,11 @@ import java.util.stream.Collectors;
 /// Posts cards within the 28 KB limit of Teams, and interprets the responses.
 record TeamsWebhook(HttpSender sender, Secret url) {
     static final TextLimit TITLE = new TextLimit(1_024, Unit.JSON_BYTES);
-    static final TextLimit TEXT = new TextLimit(25_000, Unit.JSON_BYTES);
+
+    /// A workflow responds with 202, and then drops a card that its conversion has made too large.
+    /// That conversion is not documented, and has been reported to add 18 %.
+    static final TextLimit TEXT = new TextLimit(20_000, Unit.JSON_BYTES);
+
     private static final TextLimit SHORT_TEXT = new TextLimit(6_000, Unit.JSON_BYTES);
     private static final int TOO_LARGE = 413;
     private static final int BAD_GATEWAY = 502;

@@ -19,6 +19,8 @@ final class TelegramFormat implements TextFormat {
     /// Addresses do not count as text, but Telegram refuses about 9 KB of them.
     private static final int MAX_MARKUP = 7_000;
 
+    private static final Pattern SHORT_HOST =
+            Pattern.compile("[^/]*//([^/?#]*@)?+[^./?#\\[]*+([/?#]|$)");
     private static final Pattern ENTITY = Pattern.compile("</");
 
     static String html(Message message) {
@@ -47,9 +49,12 @@ final class TelegramFormat implements TextFormat {
         return HtmlMarkup.INSTANCE.escape(Markup.CHAT.escape(text));
     }
 
+    /// Telegram drops a link whose host has no dot, unless that is an IPv6 address.
     @Override
     public String link(Link link) {
-        return link.html();
+        return SHORT_HOST.matcher(link.url()).lookingAt()
+                ? link.title() + ": " + escape(link.url())
+                : link.html();
     }
 
     @Override

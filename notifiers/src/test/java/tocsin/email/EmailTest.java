@@ -174,6 +174,16 @@ final class EmailTest {
     }
 
     @Test
+    void aServerThatTakesNoPasswordsFailsTheLoginAndNamesTheRemedy() throws Exception {
+        try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
+            server.replyToSender(
+                    "550 5.7.30 Basic authentication is not supported for Client Submission.");
+            assertThat(plain(server, "b@x.org").send(about()).toString())
+                    .contains("Refused", "AUTH_ERROR", "smtp_auth_oauth2", "550 5.7.30");
+        }
+    }
+
+    @Test
     void aResetAfterAcceptanceIsASuccess() throws Exception {
         for (int i = 0; i < 5; i++) {
             try (var server = new FakeSmtpServer(Duration.ZERO, true)) {

@@ -18,6 +18,7 @@ final class FakeSmtpServer implements AutoCloseable {
     private final ServerSocket server;
     private final Duration pause;
     private final boolean resets;
+    private volatile String senderReply = "250 ok";
     private final List<String> commands = new CopyOnWriteArrayList<>();
 
     /// @param pause the delay before it accepts the message
@@ -31,6 +32,11 @@ final class FakeSmtpServer implements AutoCloseable {
 
     int port() {
         return server.getLocalPort();
+    }
+
+    /// Sets the reply to `MAIL FROM`.
+    void replyToSender(String text) {
+        senderReply = text;
     }
 
     /// The commands so far.
@@ -58,6 +64,8 @@ final class FakeSmtpServer implements AutoCloseable {
                 isData = line.equals("DATA");
                 if (line.startsWith("EHLO")) {
                     reply(socket, "250-here\r\n250 SMTPUTF8");
+                } else if (line.startsWith("MAIL")) {
+                    reply(socket, senderReply);
                 } else {
                     reply(socket, isData ? "354 go on" : "250 ok");
                 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.Alert;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.HtmlMarkup;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// The built-in layout beyond Slack and mail, as the providers receive it.
 final class LayoutsTest {
@@ -83,9 +85,38 @@ final class LayoutsTest {
                     .as(each.getKey())
                     .hasSizeBetween(1, 4_096);
 
-            assertThat(bytes(send("msteamsv2", about))).as(each.getKey()).isLessThan(28_000);
+            assertThat(bytes(send("msteamsv2", about))).as(each.getKey()).isLessThan(22_000);
             assertThat(bytes(send("googlechat", about))).as(each.getKey()).isLessThan(32_000);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://wiki/a.html,false", "http://wiki:8080?a.b,false", "http://a.b@wiki,false",
+        "http://wiki.example/a,true", "http://10.0.0.1/a,true", "http://[::1]/a,true"
+    })
+    void telegramGetsAnAddressAsTextIfItWouldDropTheLink(String url, boolean isLink)
+            throws Exception {
+        Notification about =
+                Fixtures.notification(ExampleAlerts.firing("alertname=A", "runbook_url", url));
+        assertThat(json(send("telegram", about)).path("text").asText())
+                .contains(isLink ? "<a href=\"" + url + "\">Runbook" : "Runbook: " + url);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"telegram", "discord", "msteamsv2", "googlechat"})
+    void alertsOfOneLineAreListedWhileTheyFit(String name) throws Exception {
+        Alert[] alerts =
+                IntStream.range(10, 60)
+                        .mapToObj(i ->
+                                ExampleAlerts.firing(
+                                        "alertname=Expiring host=h" + i,
+                                        "description",
+                                        i + " days"))
+                        .toArray(Alert[]::new);
+        assertThat(json(send(name, Fixtures.notification(alerts))).toString())
+                .contains("59 days")
+                .doesNotContain("… and");
     }
 
     @ParameterizedTest

@@ -22,6 +22,7 @@ import tocsin.layout.internal.Room;
 import tocsin.layout.internal.TextFormat;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.internal.SendDetails;
 
 import java.io.IOException;
 import java.net.URI;
@@ -33,12 +34,12 @@ import java.util.regex.Pattern;
 
 /// Posts a title and a card to a Google Chat space.
 ///
-/// A group's notifications share a thread until it has resolved. Its next incident starts another,
-/// because a reply notifies only those who follow its thread.
+/// A reply notifies only those who follow its thread. So a new alert or an escalation step starts a
+/// thread, and only repeats and resolutions are replies.
 record GoogleChat(
         HttpSender sender, Secret url, MessageField title, MessageField message, Layout builtIn)
         implements MessageProvider {
-    /// In the notification log: the key of the group's thread.
+    /// In the notification log: the key of the group's latest thread.
     private static final String THREAD = "threadKey";
 
     /// A message has at most 32,000 bytes, of which the title may take 2,000.
@@ -73,7 +74,11 @@ record GoogleChat(
             throws IOException, InterruptedException {
         Content content = content(notification, render);
         String thread =
-                notification.receiverData().getOrDefault(THREAD, notification.idempotencyKey());
+                SendDetails.current().context().hasNews()
+                        ? notification.idempotencyKey()
+                        : notification
+                                .receiverData()
+                                .getOrDefault(THREAD, notification.idempotencyKey());
         List<Object> widgets = CardFormat.widgets(content.ownHtml(), content.message());
         var card = Map.of("card", Map.of("sections", List.of(Map.of("widgets", widgets))));
         String heading = title(content.message(), render, GoogleChat::disarm);

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,7 @@ final class AlertList {
     private final Map<List<Object>, List<Entry>> kinds = new LinkedHashMap<>();
 
     /// @param entries the worst first
-    AlertList(List<Entry> entries, int maxAlerts, Instant now, String externalUrl) {
+    AlertList(List<Entry> entries, Room room, Instant now, String externalUrl) {
         this.entries = entries;
         this.now = now;
         this.externalUrl = externalUrl;
@@ -57,24 +58,34 @@ final class AlertList {
         breakdown =
                 Breakdown.of(
                         entries.stream().filter(each -> each.isResolved() == allResolved).toList());
-        candidates = candidates(maxAlerts);
+        candidates = candidates(room);
     }
 
     /// The most severe alerts. Among equally severe ones, each kind gets a place before any gets a
     /// second. The first alert of each section follows, since it may be why the message is sent.
-    private List<Entry> candidates(int max) {
+    /// Last come further alerts that take only one line each.
+    private List<Entry> candidates(Room room) {
         Set<Entry> firstOfKind =
                 kinds.values().stream().map(List::getFirst).collect(Collectors.toSet());
-        Stream<Entry> worst =
+        List<Entry> worstFirst =
                 entries.stream()
                         .sorted(
                                 Comparator.comparing(Entry::isResolved)
                                         .thenComparingInt(Entry::rank)
                                         .thenComparing(each -> !firstOfKind.contains(each)))
-                        .limit(max);
-        return Stream.concat(worst, sections.values().stream().map(List::getFirst))
-                .distinct()
-                .toList();
+                        .toList();
+        var listed = new LinkedHashSet<Entry>();
+        worstFirst.stream().limit(room.maxAlerts()).forEach(listed::add);
+        sections.values().forEach(section -> listed.add(section.getFirst()));
+        for (Entry entry : worstFirst) {
+            List<Entry> kind = kinds.getOrDefault(entry.kind(), List.of());
+            if (listed.size() < room.maxLines()
+                    && kind.size() >= SimilarAlerts.MIN_ALERTS
+                    && listed.contains(kind.getFirst())) {
+                listed.add(entry);
+            }
+        }
+        return List.copyOf(listed);
     }
 
     List<Entry> candidates() {

@@ -40,7 +40,7 @@ final class Composer {
         this.externalUrl = externalUrl;
         this.room = room;
         entries = Entry.of(notification, details);
-        list = new AlertList(entries, room.maxAlerts(), notification.now(), externalUrl);
+        list = new AlertList(entries, room, notification.now(), externalUrl);
         headline = Headline.of(entries);
         links = links();
     }

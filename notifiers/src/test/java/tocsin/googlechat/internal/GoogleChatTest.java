@@ -3,6 +3,8 @@ package tocsin.googlechat.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.alert.Alert;
 import tocsin.http.Sink;
@@ -12,6 +14,9 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.internal.SendContext;
+import tocsin.notify.internal.SendDetails;
+import tocsin.receipt.internal.Urgency;
 
 import java.util.List;
 import java.util.Map;
@@ -38,8 +43,29 @@ final class GoogleChatTest {
                 idempotencyKey);
     }
 
+    @ParameterizedTest
+    @CsvSource({"NEW,false,later", "ACKNOWLEDGED,true,later", "ACKNOWLEDGED,false,first"})
+    void aNewAlertOrAStepStartsAThread(Urgency urgency, boolean isStep, String thread)
+            throws Exception {
+        Alert alert = Fixtures.firing("a");
+        var details =
+                new SendDetails(
+                        new SendContext(Map.of(alert.fingerprint(), urgency), isStep, 0),
+                        List.of());
+        try (var sink = new Sink(Sink.json(200, "{}"))) {
+            Delivery result =
+                    details.during(() ->
+                            chat(sink).send(keyed("later", Map.of("threadKey", "first"), alert)));
+
+            assertThat(sink.requests().getFirst().json().get("thread"))
+                    .isEqualTo(Map.of("threadKey", thread));
+            assertThat(((Delivery.Delivered) result).receiverData())
+                    .containsEntry("threadKey", thread);
+        }
+    }
+
     @Test
-    void aGroupHasOneThreadUntilItHasResolved() throws Exception {
+    void aResolutionIsAReplyInTheGroupsThread() throws Exception {
         try (var sink = new Sink(Sink.json(200, "{}"))) {
             var first =
                     (Delivery.Delivered)

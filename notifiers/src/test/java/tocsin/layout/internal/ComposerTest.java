@@ -139,7 +139,7 @@ final class ComposerTest {
     @Test
     void aStormIsCountedAndHasNoTrend() throws InterruptedException {
         assertThat(compose(SendContext.FIRST, ExampleAlerts.ALL.get("storm")).plainText())
-                .contains("+498", "New (500)", "… and 480 more")
+                .contains("+498", "New (500)", "… and 400 more")
                 .doesNotContain("threshold");
     }
 
@@ -353,7 +353,7 @@ final class ComposerTest {
                 new ArrayList<>(
                         List.of(
                                 several(
-                                        50,
+                                        150,
                                         i ->
                                                 firing(
                                                         "alertname=Down severity=critical host=h"
@@ -361,7 +361,7 @@ final class ComposerTest {
         alerts.add(firing("alertname=Power severity=critical host=ups", "summary", "On battery"));
         alerts.add(firing("alertname=Down severity=critical host=back").endingAt(NOW));
         assertThat(text(alerts.toArray(Alert[]::new)))
-                .contains("On battery", "✅ Down on back", "… and 31 more: Down");
+                .contains("On battery", "✅ Down on back", "… and 52 more: Down");
     }
 
     @Test
