@@ -15,6 +15,7 @@ import tocsin.memory.Footprint;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
+import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
 
 import java.time.Duration;
@@ -25,9 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
-/// Limits firing alerts in total, by name and by memory. Rejections are counted, and logged once
-/// until there is room again. Refreshes and resolutions of known alerts are never rejected.
+/// Limits firing alerts in total, by name and by memory, which teams share fairly. Rejections are
+/// counted, and logged once until there is room again. Refreshes and resolutions of known alerts
+/// are never rejected.
 public final class AlertLimits {
     /// The name of the built-in alert that reports overload. It may use the headroom above the
     /// memory limit.
@@ -49,6 +52,9 @@ public final class AlertLimits {
     /// A rule whose alerts hold more than this fraction of the limit is shed before posted alerts.
     private static final int LARGE_RULE_DIVISOR = 100;
 
+    /// A whole team, and a name of many teams, may hold this many times what one name may.
+    private static final int LENIENCE = 4;
+
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
     /// The number of names with their own metric series. Further names share one.
@@ -68,6 +74,7 @@ public final class AlertLimits {
             new Exceeded(Reason.ALERT_MEMORY, "there is no memory for it (--memory.alert-limit)");
 
     private final Bounds bounds;
+    private final TeamMemory teams;
     private final Counter limited;
     private final Counter nameLimited;
     private final Map<String, Set<Fingerprint>> names = new HashMap<>();
@@ -106,6 +113,7 @@ public final class AlertLimits {
     /// Creates the limits and registers their metrics.
     public AlertLimits(Bounds bounds, PrometheusRegistry registry) {
         this.bounds = bounds;
+        teams = new TeamMemory(bounds.memory().limit() / RARE_NAME_DIVISOR);
         limited =
                 Counter.builder()
                         .name("tocsin_alerts_limited_total")
@@ -124,6 +132,13 @@ public final class AlertLimits {
                 .help("The limit on alerts per alert name; 0 means none.")
                 .register(registry)
                 .set(bounds.perName());
+    }
+
+    /// Shares the memory between teams from now on.
+    ///
+    /// @param stored visits all alerts of the store
+    void shareBy(Quotas quotas, Consumer<Consumer<Tracked>> stored) {
+        teams.shareBy(quotas, stored);
     }
 
     /// The limit that rejects an alert.
@@ -182,15 +197,28 @@ public final class AlertLimits {
     }
 
     private boolean fits(Alert alert, int bytes, Admission admission) {
-        Admission priority = priority(alert.name(), bytes, admission);
+        Optional<TeamMemory.Usage> team = teams.of(alert);
+        Admission priority = priority(alert.name(), team, bytes, admission);
         boolean fits =
-                bounds.memory().fits(alert.name(), bytes, priority)
+                bounds.memory().fits(held(alert.name(), team, priority), bytes, priority)
                         || (priority != admission && fitsBesideFloods(bytes));
         if (!fits) {
             limited.inc();
             bounds.memory().reject(alert.name());
         }
         return fits;
+    }
+
+    /// The bytes that count against a new alert: those of its name, but hardly any that other teams
+    /// hold. A team's other alerts count too, so that a flood of many names leaves room.
+    private long held(String name, Optional<TeamMemory.Usage> team, Admission admission) {
+        long ofName = bounds.memory().usedBy(name);
+        if (team.isEmpty()) {
+            return ofName;
+        }
+        long own = Math.max(team.get().ofName(name), ofName / LENIENCE);
+        boolean isNew = admission == Admission.NEW || admission == Admission.LARGE_RULE;
+        return isNew ? Math.max(own, team.get().total() / LENIENCE) : own;
     }
 
     /// Stored state is loaded whole, so after a restart other uses can hold more than the budget.
@@ -200,7 +228,9 @@ public final class AlertLimits {
         return pool.used() - floods + bytes <= pool.limit() / RARE_SHARE_DIVISOR;
     }
 
-    private void charge(String name, long bytes) {
+    private void charge(Alert alert, long bytes) {
+        teams.add(alert, bytes);
+        String name = alert.name();
         MemoryPool pool = bounds.memory();
         pool.add(name, bytes);
         if (pool.usedBy(name) > pool.limit() / RARE_NAME_DIVISOR) {
@@ -210,11 +240,16 @@ public final class AlertLimits {
         }
     }
 
-    private Admission priority(String name, int bytes, Admission usual) {
+    private Admission priority(
+            String name, Optional<TeamMemory.Usage> team, int bytes, Admission usual) {
         if (name.equals(OVERLOAD_ALERT)) {
             return Admission.OVERLOAD_REPORT;
         }
         MemoryPool pool = bounds.memory();
+        if (team.isPresent() && team.get().inRareNames() > pool.limit() / RARE_SHARE_DIVISOR) {
+            // So many rare names are a flood, which must not use the headroom of other teams.
+            return usual;
+        }
         return pool.usedBy(name) + bytes <= pool.limit() / RARE_NAME_DIVISOR
                 ? Admission.ESSENTIAL
                 : usual;
@@ -231,7 +266,7 @@ public final class AlertLimits {
     void reserve(Tracked entry) {
         swept.remove(entry.alert().name());
         int bytes = size(entry.alert());
-        charge(entry.alert().name(), (long) bytes - entry.reservedBytes);
+        charge(entry.alert(), (long) bytes - entry.reservedBytes);
         entry.reservedBytes = bytes;
     }
 
@@ -300,7 +335,7 @@ public final class AlertLimits {
 
     void removed(Tracked entry) {
         Alert alert = entry.alert();
-        charge(alert.name(), -entry.reservedBytes);
+        charge(alert, -entry.reservedBytes);
         Set<Fingerprint> bucket = names.get(alert.name());
         if (bucket != null && bucket.remove(alert.fingerprint()) && bucket.isEmpty()) {
             names.remove(alert.name());

@@ -137,6 +137,7 @@ public final class AlertStore {
     /// Limits the alerts of each team from now on.
     public void limit(Quotas quotas) {
         teams.limit(quotas);
+        limits.shareBy(quotas, known::forEach);
     }
 
     /// The number of firing alerts of each team that has any alerts.
