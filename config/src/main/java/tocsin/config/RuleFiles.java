@@ -1,8 +1,5 @@
 package tocsin.config;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.config.internal.RuleVariables;
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
@@ -26,19 +23,21 @@ import java.util.function.Consumer;
 
 /// Finds rule files by their globs, and reads them.
 public final class RuleFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(RuleFiles.class);
-
     private RuleFiles() {}
 
     /// Reads the groups of all files, sorted by file name. The result must not be used if problems
     /// were added.
     ///
     /// @param globs file patterns, which need not match anything
+    /// @param variables the names of the environment variables that the files get
     public static List<RuleGroupSpec> read(
-            List<String> globs, ExpressionSyntax syntax, Problems problems) {
+            List<String> globs,
+            List<String> variables,
+            ExpressionSyntax syntax,
+            Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         for (Path file : find(globs, problems)) {
-            FileRead read = readOne(file, syntax, problems::warn, problems::recover);
+            FileRead read = readOne(file, variables, syntax, problems::warn, problems::recover);
             read.problems().forEach(problems::add);
             groups.addAll(read.groups());
         }
@@ -92,39 +91,34 @@ public final class RuleFiles {
         }
     }
 
-    /// Reads each file, and keeps their problems separate.
-    public static List<FileRead> readEach(Set<Path> files, ExpressionSyntax syntax) {
-        return files.stream()
-                .map(file -> readOne(file, syntax, RuleFiles::log, RuleFiles::log))
-                .toList();
-    }
-
     /// Reads one file.
     ///
     /// @param recovered receives the errors that did not prevent the reading
     public static FileRead readOne(
             Path file,
+            List<String> variables,
             ExpressionSyntax syntax,
             Consumer<Problem> warnings,
             Consumer<Problem> recovered) {
         var own = new Problems();
         String text = text(file, own);
-        List<RuleGroupSpec> groups = own.isEmpty() ? parse(file, text, syntax, own) : List.of();
+        List<RuleGroupSpec> groups =
+                own.isEmpty() ? parse(file, text, variables, syntax, own) : List.of();
         Set<Problem> errors = Set.copyOf(own.recovered());
         own.warnings().stream().filter(each -> !errors.contains(each)).forEach(warnings);
         own.recovered().forEach(recovered);
         return new FileRead(file, text, groups, own.all());
     }
 
-    private static void log(Problem warning) {
-        LOG.atWarn().addKeyValue("warning", warning).log("Part of a rule file is ignored");
-    }
-
     private static List<RuleGroupSpec> parse(
-            Path file, String text, ExpressionSyntax syntax, Problems problems) {
+            Path file,
+            String text,
+            List<String> variables,
+            ExpressionSyntax syntax,
+            Problems problems) {
         try (var _ = RequestMemory.temporary()) {
-            return RuleVariables.readRules(
-                    file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems);
+            return RuleVariables.of(variables)
+                    .readRules(file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems);
         } catch (RejectedExecutionException e) {
             problems.add(new Problem(file.toString(), 0, "", "is too large: " + e.getMessage()));
             return List.of();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.config.internal.Settings;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Problems;
 
@@ -47,11 +48,19 @@ class RuleFilesTest {
     }
 
     @Test
-    void theServersFilesGetItsVariables(@TempDir Path own) throws Exception {
+    void theServersFilesGetOnlyTheListedVariables(@TempDir Path own) throws Exception {
         Path file = Files.writeString(own.resolve("r.yml"), "groups: [{name: '%{PATH}'}]");
 
-        assertThat(RuleFiles.read(List.of(file.toString()), _ -> {}, new Problems()))
-                .extracting(RuleGroupSpec::name)
+        assertThat(groupNames(file, "rule_variables: [PATH]"))
                 .containsExactly(System.getenv("PATH"));
+        assertThat(groupNames(file, "{}")).containsExactly("%{PATH}");
+    }
+
+    private static List<String> groupNames(Path file, String tocsinYml) {
+        var problems = new Problems();
+        var variables = Settings.read(Path.of("tocsin.yml"), tocsinYml, problems).ruleVariables();
+        return RuleFiles.read(List.of(file.toString()), variables, _ -> {}, problems).stream()
+                .map(RuleGroupSpec::name)
+                .toList();
     }
 }

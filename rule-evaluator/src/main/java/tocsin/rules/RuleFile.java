@@ -19,9 +19,13 @@ import java.util.SequencedMap;
 
 /// Reads a Prometheus rule file and reports every problem at once.
 public final class RuleFile {
+    /// Stands for the invalid expression of a rule that is never evaluated.
+    private static final String NO_RESULT = "vector(0) > 0";
+
     private final String file;
     private final ExpressionSyntax syntax;
     private final Unknown unknown;
+    private final WithheldVariables withheld;
     private final Problems problems;
 
     /// How unknown fields are handled.
@@ -32,7 +36,13 @@ public final class RuleFile {
         IGNORED
     }
 
-    private RuleFile(String file, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
+    private RuleFile(
+            String file,
+            ExpressionSyntax syntax,
+            Unknown unknown,
+            WithheldVariables withheld,
+            Problems problems) {
+        this.withheld = withheld;
         this.file = file;
         this.syntax = syntax;
         this.unknown = unknown;
@@ -50,12 +60,25 @@ public final class RuleFile {
     /// Reads the groups of a file with the given policy for unknown fields.
     public static List<RuleGroupSpec> read(
             String file, String text, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
+        return read(file, text, syntax, unknown, WithheldVariables.NONE, problems);
+    }
+
+    /// Reads a file that does not get some of its variables. A rule that needs one has a
+    /// [failure][RuleSpec#failure], which is also a [recovered][Problems#recover] error.
+    public static List<RuleGroupSpec> read(
+            String file,
+            String text,
+            ExpressionSyntax syntax,
+            Unknown unknown,
+            WithheldVariables withheld,
+            Problems problems) {
         var owners = new HashMap<String, String>();
         return RuleDocuments.read(
                 file,
                 text,
                 (section, found) ->
-                        new RuleFile(file, syntax, unknown, found).groups(section, owners),
+                        new RuleFile(file, syntax, unknown, withheld, found)
+                                .groups(section, owners),
                 problems);
     }
 
@@ -63,30 +86,34 @@ public final class RuleFile {
     /// run if problems were added.
     public static Optional<RuleGroupSpec> readGroup(
             String file, String text, ExpressionSyntax syntax, Problems problems) {
-        var reader = new RuleFile(file, syntax, Unknown.REFUSED, problems);
+        var reader = new RuleFile(file, syntax, Unknown.REFUSED, WithheldVariables.NONE, problems);
         Optional<YamlNode> top = YamlReader.read(file, text, problems);
         if (top.isEmpty() && problems.isEmpty()) {
             problems.add(new Problems.Problem(file, 0, "", "expected a rule group, found nothing"));
         }
         return top.map(node -> Fields.of(node, problems))
-                .map(group -> reader.group(group, uniqueName(group, "", new HashMap<>())));
+                .map(group ->
+                        reader.group(
+                                group, uniqueName(group, "", new HashMap<>()), Optional.empty()));
     }
 
     private List<RuleGroupSpec> groups(RuleDocuments.Section section, Map<String, String> owners) {
         var groups = new ArrayList<RuleGroupSpec>();
-        for (Fields group : entries(section.fields(), "groups")) {
-            groups.add(group(group, uniqueName(group, section.owner(), owners)));
+        for (YamlNode item : entries(section.fields(), "groups")) {
+            Fields group = Fields.of(withheld.readable(item), problems);
+            groups.add(
+                    group(
+                            group,
+                            uniqueName(group, section.owner(), owners),
+                            withheld.failure(item)));
         }
         done(section.fields(), "a rule file");
         return groups;
     }
 
     /// The items of a list. Prometheus skips empty ones, such as a dash before a comment.
-    private List<Fields> entries(Fields fields, String key) {
-        return fields.items(key).stream()
-                .filter(item -> !item.isNull())
-                .map(item -> Fields.of(item, problems))
-                .toList();
+    private static List<YamlNode> entries(Fields fields, String key) {
+        return fields.items(key).stream().filter(item -> !item.isNull()).toList();
     }
 
     /// A group is identified by its file and name, so a name that another resource in the file has
@@ -109,7 +136,7 @@ public final class RuleFile {
         }
     }
 
-    private RuleGroupSpec group(Fields fields, String name) {
+    private RuleGroupSpec group(Fields fields, String name, Optional<String> failure) {
         Optional<Duration> interval =
                 RuleDialects.duration(fields, "interval").filter(Duration::isPositive);
         Optional<Duration> offset = RuleDialects.queryOffset(fields);
@@ -127,9 +154,11 @@ public final class RuleFile {
             fields.problem("name", "group \"" + name + "\": " + e.getMessage());
         }
         var rules = new ArrayList<RuleSpec>();
-        for (Fields rule : entries(fields, "rules")) {
+        for (YamlNode item : entries(fields, "rules")) {
+            Fields rule = Fields.of(withheld.readable(item), problems);
             String where = "group \"" + name + "\", rule " + (rules.size() + 1);
-            rules.add(rule(rule, where, labels, language));
+            rules.add(
+                    rule(rule, where, labels, language, withheld.failure(item).or(() -> failure)));
         }
 
         done(fields, "a rule group");
@@ -150,7 +179,8 @@ public final class RuleFile {
             Fields fields,
             String where,
             SequencedMap<String, String> groupLabels,
-            ExpressionSyntax language) {
+            ExpressionSyntax language,
+            Optional<String> failure) {
         Optional<String> record = fields.text("record").filter(text -> !text.isEmpty());
         Optional<String> alert = fields.text("alert").filter(text -> !text.isEmpty());
         String place = where + ", \"" + record.or(() -> alert).orElse("") + "\": ";
@@ -159,7 +189,14 @@ public final class RuleFile {
         } else if (record.isEmpty() && alert.isEmpty()) {
             fields.problem("record", place + "one of 'record' or 'alert' must be set");
         }
-        String expression = expression(fields, place, language);
+        failure.ifPresent(error ->
+                problems.recover(
+                        new Problems.Problem(
+                                file,
+                                fields.node().line(),
+                                "",
+                                place + "the rule fails: " + error)));
+        String expression = expression(fields, place, language, failure.isPresent());
         var labels = new LinkedHashMap<>(groupLabels);
         labels.putAll(labels(fields));
         if (record.isPresent()) {
@@ -167,8 +204,8 @@ public final class RuleFile {
         }
         RuleSpec rule =
                 record.isPresent()
-                        ? recording(fields, place, record.get(), expression, labels)
-                        : alerting(fields, alert.orElse(""), expression, labels);
+                        ? recording(fields, place, record.get(), expression, labels, failure)
+                        : alerting(fields, alert.orElse(""), expression, labels, failure);
         if (rule instanceof RuleSpec.Alerting alerting) {
             templates(fields, place + "label", alerting.name(), labels, false);
             templates(
@@ -185,7 +222,8 @@ public final class RuleFile {
         return rule;
     }
 
-    private static String expression(Fields fields, String place, ExpressionSyntax language) {
+    private static String expression(
+            Fields fields, String place, ExpressionSyntax language, boolean fails) {
         String text = fields.text("expr", "");
         if (text.isEmpty()) {
             fields.problem("expr", place + "field 'expr' must be set in rule");
@@ -194,6 +232,9 @@ public final class RuleFile {
         try (var _ = RequestMemory.temporary()) {
             language.check(text);
         } catch (IllegalArgumentException e) {
+            if (fails) {
+                return text.strip().replaceAll("(?m)^", "# ") + "\n" + NO_RESULT;
+            }
             fields.problem("expr", place + "could not parse expression: " + e.getMessage());
         }
         return text;
@@ -206,6 +247,9 @@ public final class RuleFile {
             SequencedMap<String, String> texts,
             boolean mayQuoteLogs) {
         texts.forEach((name, text) -> {
+            if (withheld.occurIn(text)) {
+                return; // a template that needs the value shows its error in the alert
+            }
             try (var _ = RequestMemory.temporary()) {
                 syntax.checkTemplate(alert, text);
                 if (!mayQuoteLogs && syntax.quotesLogs(text)) {
@@ -226,7 +270,8 @@ public final class RuleFile {
             String place,
             String name,
             String expression,
-            SequencedMap<String, String> labels) {
+            SequencedMap<String, String> labels,
+            Optional<String> failure) {
         // Prometheus accepts empty values, which have no effect.
         for (String key : List.of("for", "keep_firing_for")) {
             if (RuleDialects.duration(fields, key).filter(Duration::isPositive).isPresent()) {
@@ -242,7 +287,7 @@ public final class RuleFile {
         } else if (!LabelNames.isUtf8(name)) {
             fields.problem("record", place + "invalid recording rule name: " + name);
         }
-        return new RuleSpec.Recording(name, expression, labels, fields.node().line());
+        return new RuleSpec.Recording(name, expression, labels, fields.node().line(), failure);
     }
 
     /// vmalert accepts them, and its examples of rules on logs have some.
@@ -267,7 +312,11 @@ public final class RuleFile {
     }
 
     private RuleSpec alerting(
-            Fields fields, String name, String expression, SequencedMap<String, String> labels) {
+            Fields fields,
+            String name,
+            String expression,
+            SequencedMap<String, String> labels,
+            Optional<String> failure) {
         return new RuleSpec.Alerting(
                 name,
                 expression,
@@ -275,7 +324,8 @@ public final class RuleFile {
                 RuleDialects.duration(fields, "keep_firing_for").orElse(Duration.ZERO),
                 labels,
                 annotations(fields),
-                fields.node().line());
+                fields.node().line(),
+                failure);
     }
 
     private SequencedMap<String, String> labels(Fields fields) {

@@ -138,7 +138,8 @@ public record RuleGroupSpec(
         labels.put(label, value);
         return switch (rule) {
             case RuleSpec.Recording _ ->
-                    new RuleSpec.Recording(rule.name(), rule.expression(), labels, rule.line());
+                    new RuleSpec.Recording(
+                            rule.name(), rule.expression(), labels, rule.line(), rule.failure());
             case RuleSpec.Alerting alert ->
                     new RuleSpec.Alerting(
                             alert.name(),
@@ -147,7 +148,8 @@ public record RuleGroupSpec(
                             alert.keepFiringFor(),
                             labels,
                             alert.annotations(),
-                            alert.line());
+                            alert.line(),
+                            alert.failure());
         };
     }
 

@@ -3,6 +3,7 @@ package tocsin.rules;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
@@ -20,6 +21,9 @@ public sealed interface RuleSpec {
 
     /// The line number in the file, starting at 1.
     int line();
+
+    /// The error with which every evaluation fails, if the rule could not be read whole.
+    Optional<String> failure();
 
     /// The rule's kind, name and sorted labels. State survives a reload if the identity is
     /// unchanged, so editing the expression, `for` or annotations does not reset it.
@@ -43,7 +47,8 @@ public sealed interface RuleSpec {
     default RuleSpec atLine(int other) {
         return switch (this) {
             case Recording rule ->
-                    new Recording(rule.name(), rule.expression(), rule.labels(), other);
+                    new Recording(
+                            rule.name(), rule.expression(), rule.labels(), other, rule.failure());
             case Alerting rule ->
                     new Alerting(
                             rule.name(),
@@ -52,7 +57,8 @@ public sealed interface RuleSpec {
                             rule.keepFiringFor(),
                             rule.labels(),
                             rule.annotations(),
-                            other);
+                            other,
+                            rule.failure());
         };
     }
 
@@ -61,11 +67,22 @@ public sealed interface RuleSpec {
     }
 
     /// Records the result under a new name.
-    record Recording(String name, String expression, SequencedMap<String, String> labels, int line)
+    record Recording(
+            String name,
+            String expression,
+            SequencedMap<String, String> labels,
+            int line,
+            Optional<String> failure)
             implements RuleSpec {
         /// Copies the labels.
         public Recording {
             labels = copy(labels);
+        }
+
+        /// A rule that can be evaluated.
+        public Recording(
+                String name, String expression, SequencedMap<String, String> labels, int line) {
+            this(name, expression, labels, line, Optional.empty());
         }
     }
 
@@ -81,12 +98,33 @@ public sealed interface RuleSpec {
             Duration keepFiringFor,
             SequencedMap<String, String> labels,
             SequencedMap<String, String> annotations,
-            int line)
+            int line,
+            Optional<String> failure)
             implements RuleSpec {
         /// Copies the maps.
         public Alerting {
             labels = copy(labels);
             annotations = copy(annotations);
+        }
+
+        /// A rule that can be evaluated.
+        public Alerting(
+                String name,
+                String expression,
+                Duration holdFor,
+                Duration keepFiringFor,
+                SequencedMap<String, String> labels,
+                SequencedMap<String, String> annotations,
+                int line) {
+            this(
+                    name,
+                    expression,
+                    holdFor,
+                    keepFiringFor,
+                    labels,
+                    annotations,
+                    line,
+                    Optional.empty());
         }
     }
 }

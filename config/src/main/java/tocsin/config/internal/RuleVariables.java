@@ -6,55 +6,111 @@ import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.WithheldVariables;
+import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// vmalert's `%{NAME}`, which stands for an environment variable. Only the server's own rule files
-/// get its variables, because whoever writes a rule can read them.
+/// vmalert's `%{NAME}`, which stands for an environment variable. Whoever writes a rule can read
+/// such a variable, so only the server's own rule files get any, and only those that are listed.
 public final class RuleVariables {
     private static final Pattern VARIABLE = Pattern.compile("%\\{([a-zA-Z_][\\w.-]*+)}");
 
     /// Set to any text, it turns the expansion off, for the server and all commands alike.
     private static final String OFF = "TOCSIN_NO_RULE_VARIABLES";
 
-    private RuleVariables() {}
+    /// Lists further variables, with commas. It serves commands without a `tocsin.yml`, and a
+    /// rolling upgrade, in which older members would refuse the key.
+    private static final String LISTED = "TOCSIN_RULE_VARIABLES";
 
-    /// Reads a rule file with the variables of this process.
-    public static List<RuleGroupSpec> readRules(
+    private static final String UNLISTED = "rule_variables in tocsin.yml does not list it";
+
+    private final Set<String> listed;
+    private final Map<String, String> environment;
+
+    RuleVariables(Collection<String> listed, Map<String, String> environment) {
+        this.listed = new HashSet<>(listed);
+        this.listed.addAll(List.of(environment.getOrDefault(LISTED, "").split("[\\s,]+", -1)));
+        this.environment = environment;
+    }
+
+    /// The variables of this process that have these names.
+    public static RuleVariables of(List<String> listed) {
+        return new RuleVariables(listed, System.getenv());
+    }
+
+    /// Reads the key `rule_variables`.
+    static List<String> names(Fields top) {
+        List<String> names = top.texts("rule_variables");
+        for (String name : names) {
+            if (!VARIABLE.matcher("%{" + name + "}").matches()) {
+                top.problem(
+                        "rule_variables",
+                        "expected the names of environment variables, such as STAGE");
+            }
+        }
+        return names;
+    }
+
+    /// Reads a rule file. A variable that is set but not listed stays as text in an annotation.
+    /// Anywhere else it makes its rule fail, because the rule would silently select or route
+    /// nothing.
+    public List<RuleGroupSpec> readRules(
             String file,
             String text,
             ExpressionSyntax syntax,
             RuleFile.Unknown unknown,
             Problems problems) {
+        var words = new HashMap<String, String>();
+        String masked = whyWithheld(file).isPresent() ? text : maskUnlisted(text, words);
+        var names = new HashMap<String, String>();
+        words.forEach((name, word) -> names.put(word, name));
+        var withheld = new WithheldVariables(names);
+        for (String name : new TreeSet<>(words.keySet())) {
+            problems.warn(staysText(file, name, UNLISTED));
+        }
         return read(
                 file,
-                text,
-                (expanded, found) -> RuleFile.read(file, expanded, syntax, unknown, found),
+                masked,
+                (expanded, found) ->
+                        RuleFile.read(file, expanded, syntax, unknown, withheld, found),
                 problems);
     }
 
-    /// Parses a file with the variables of this process. One whose value would make it invalid
-    /// stays as text, as for Prometheus, and that error is [recovered][Problems#recover].
-    public static <T> T read(
-            String file, String text, BiFunction<String, Problems, T> parser, Problems problems) {
-        return read(file, text, System.getenv(), parser, problems);
+    /// @param words receives the word that replaces each variable
+    private String maskUnlisted(String text, Map<String, String> words) {
+        return VARIABLE.matcher(text)
+                .replaceAll(found -> {
+                    String name = found.group(1);
+                    if (listed.contains(name) || !environment.containsKey(name)) {
+                        return Matcher.quoteReplacement(found.group());
+                    }
+                    return words.computeIfAbsent(name, _ -> WithheldVariables.word(words.size()));
+                });
     }
 
-    static <T> T read(
-            String file,
-            String text,
-            Map<String, String> variables,
-            BiFunction<String, Problems, T> parser,
-            Problems problems) {
+    /// A text in which each variable is replaced by its name, and so is valid YAML.
+    public static String withNames(String text) {
+        return VARIABLE.matcher(text).replaceAll("$1");
+    }
+
+    /// Parses a file with the listed variables. One whose value would make it invalid stays as
+    /// text, as for Prometheus, and that error is [recovered][Problems#recover].
+    public <T> T read(
+            String file, String text, BiFunction<String, Problems, T> parser, Problems problems) {
+        Map<String, String> variables = valuesFor(file);
         Map<Integer, String> kept = keptInLabels(file, text, variables, problems);
         String expanded = expand(file, text, variables, kept, problems);
         if (expanded.equals(text) || isValid(expanded, parser) || !isValid(text, parser)) {
@@ -91,16 +147,17 @@ public final class RuleVariables {
     /// The replacements, by offset, of the variables in labels that [differ between
     /// members][LabelVariables]. In an expression they are still expanded, because their text would
     /// select nothing. Without quotes, `%{NAME}` may be invalid YAML, so only the name is left.
-    private static Map<Integer, String> keptInLabels(
+    private Map<Integer, String> keptInLabels(
             String file, String text, Map<String, String> variables, Problems problems) {
-        if (!occurIn(text) || whyWithheld(file, variables).isPresent()) {
+        if (!occurIn(text) || whyWithheld(file).isPresent()) {
             return Map.of();
         }
         var kept = new HashMap<Integer, String>();
         var differing = new TreeSet<String>();
         for (RuleLabels.Reference found : RuleLabels.references(text, VARIABLE)) {
             String reference = "%{" + found.name() + "}";
-            if (LabelVariables.staysText(reference, variables.get(found.name()))) {
+            if (listed.contains(found.name())
+                    && LabelVariables.staysText(reference, variables.get(found.name()))) {
                 kept.put(found.offset(), found.isQuoted() ? reference : found.name());
                 differing.add(reference);
             }
@@ -111,47 +168,54 @@ public final class RuleVariables {
         return kept;
     }
 
-    static String expand(
-            String file, String text, Map<String, String> variables, Problems problems) {
-        return expand(file, text, variables, Map.of(), problems);
+    private Map<String, String> valuesFor(String file) {
+        var values = new HashMap<String, String>();
+        if (whyWithheld(file).isEmpty()) {
+            values.putAll(environment);
+            values.keySet().retainAll(listed);
+        }
+        return values;
     }
 
-    /// One that is not set stays, with a warning, because to Prometheus it is valid text.
-    private static String expand(
+    /// One without a value stays, with a warning, because to Prometheus it is valid text.
+    private String expand(
             String file,
             String text,
-            Map<String, String> variables,
+            Map<String, String> values,
             Map<Integer, String> kept,
             Problems problems) {
-        Optional<String> withheld = whyWithheld(file, variables);
-        Map<String, String> environment = withheld.isEmpty() ? variables : Map.of();
-        String reason = withheld.orElse("that environment variable is not set");
-        var unset = new TreeSet<String>();
+        var unexpanded = new TreeSet<String>();
         String expanded =
                 VARIABLE.matcher(text)
                         .replaceAll(found -> {
                             if (kept.containsKey(found.start())) {
                                 return Matcher.quoteReplacement(kept.get(found.start()));
                             }
-                            if (!environment.containsKey(found.group(1))) {
-                                unset.add(found.group());
+                            if (!values.containsKey(found.group(1))) {
+                                unexpanded.add(found.group(1));
                             }
                             return Matcher.quoteReplacement(
-                                    environment.getOrDefault(found.group(1), found.group()));
+                                    values.getOrDefault(found.group(1), found.group()));
                         });
-        unset.forEach(variable ->
-                problems.warn(
-                        new Problems.Problem(
-                                file, 0, "", variable + " stays as text, because " + reason)));
+        for (String name : unexpanded) {
+            String reason =
+                    listed.contains(name) ? "that environment variable is not set" : UNLISTED;
+            problems.warn(staysText(file, name, whyWithheld(file).orElse(reason)));
+        }
         return expanded;
     }
 
-    private static Optional<String> whyWithheld(String file, Map<String, String> variables) {
+    private static Problems.Problem staysText(String file, String name, String reason) {
+        return new Problems.Problem(
+                file, 0, "", "%{" + name + "} stays as text, because " + reason);
+    }
+
+    private Optional<String> whyWithheld(String file) {
         // `kubernetes sync-rules` writes such files from the objects of any namespace.
         if (file.endsWith(".k8s.yml")) {
             return Optional.of("rules from Kubernetes objects get no environment variables");
         }
-        return variables.getOrDefault(OFF, "").isEmpty()
+        return environment.getOrDefault(OFF, "").isEmpty()
                 ? Optional.empty()
                 : Optional.of(OFF + " is set");
     }

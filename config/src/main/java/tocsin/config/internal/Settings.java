@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param general the settings that have a released type
 /// @param onCall the escalation steps and the section `on_call`
+/// @param ruleVariables the environment variables that rule files get
 /// @param document the parsed file, for the lines of keys
 public record Settings(
         TocsinFile.Read general,
@@ -26,6 +27,7 @@ public record Settings(
         SourceTimeout sourceTimeout,
         Duration catchUpWait,
         TeamAccess teamAccess,
+        List<String> ruleVariables,
         YamlNode document) {
     /// The settings without a file.
     public static final Settings DEFAULTS =
@@ -37,6 +39,7 @@ public record Settings(
                     SourceTimeout.DEFAULT,
                     CatchUpWait.DEFAULT,
                     TeamAccess.NONE,
+                    List.of(),
                     new YamlNode.Mapping("", 0, "", new LinkedHashMap<>()));
 
     /// Parses the file. The result must not be used if problems were added.
@@ -58,6 +61,7 @@ public record Settings(
                 sourceTimeout,
                 catchUpWait,
                 teamAccess,
+                ruleVariables,
                 document);
     }
 }

@@ -53,6 +53,7 @@ final class SettingsReader {
                 top.texts("rule_files").stream()
                         .map(glob -> folder.resolve(glob).normalize().toString())
                         .toList();
+        List<String> ruleVariables = RuleVariables.names(top);
         Fields evaluation =
                 top.fields("evaluation").orElse(Fields.of(Settings.DEFAULTS.document(), errors));
         List<PerSource> perSource = PerSource.read(evaluation, folder.normalize());
@@ -100,6 +101,7 @@ final class SettingsReader {
                 sourceTimeout,
                 catchUpWait,
                 access,
+                ruleVariables,
                 document);
     }
 

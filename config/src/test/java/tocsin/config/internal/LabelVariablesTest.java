@@ -36,15 +36,15 @@ class LabelVariablesTest {
 
     private String read(String rules) {
         return variables.call(() ->
-                RuleVariables.read(
-                        "r.yml",
-                        rules,
-                        ENVIRONMENT,
-                        (text, found) -> {
-                            var _ = RuleFile.read("r.yml", text, _ -> {}, found);
-                            return text;
-                        },
-                        problems));
+                new RuleVariables(ENVIRONMENT.keySet(), ENVIRONMENT)
+                        .read(
+                                "r.yml",
+                                rules,
+                                (text, found) -> {
+                                    var _ = RuleFile.read("r.yml", text, _ -> {}, found);
+                                    return text;
+                                },
+                                problems));
     }
 
     @Test

@@ -208,7 +208,7 @@ public final class ConfigReader {
                                 text,
                                 ownFile,
                                 globs,
-                                () -> rules(globs, tocsin, problems),
+                                () -> rules(globs, settings, problems),
                                 problems)
                         .orElseThrow(() -> new StartException(problems.report().strip()));
         files.unmatched().stream()
@@ -268,11 +268,12 @@ public final class ConfigReader {
         variablesInForce = variablesRead;
     }
 
-    private List<RuleGroupSpec> rules(
-            List<String> files, TocsinFile.Read tocsin, Problems problems) {
+    private List<RuleGroupSpec> rules(List<String> files, Settings settings, Problems problems) {
+        TocsinFile.Read tocsin = settings.general();
         var check =
                 new StorageSyntax(RuleTemplates.checking(this::check), tocsin.storages(), false);
-        return ruleFiles.read(files, check, tocsin.evaluation().quarantine(), problems);
+        return ruleFiles.read(
+                files, settings.ruleVariables(), check, tocsin.evaluation().quarantine(), problems);
     }
 
     private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {

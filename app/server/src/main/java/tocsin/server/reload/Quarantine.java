@@ -48,15 +48,20 @@ final class Quarantine {
     ///
     /// @param wholeFiles whether an invalid file is set aside too, and does not fail the load
     List<RuleGroupSpec> read(
-            List<String> globs, ExpressionSyntax syntax, boolean wholeFiles, Problems problems) {
+            List<String> globs,
+            List<String> variables,
+            ExpressionSyntax syntax,
+            boolean wholeFiles,
+            Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         var bad = new ArrayList<Quarantined>();
         for (Path file : RuleFiles.find(globs, problems)) {
             var recovered = new ArrayList<Problem>();
-            FileRead read = RuleFiles.readOne(file, syntax, problems::warn, recovered::add);
+            FileRead read =
+                    RuleFiles.readOne(file, variables, syntax, problems::warn, recovered::add);
             if (read.problems().isEmpty()) {
                 List<RuleGroupSpec> kept =
-                        recovered.isEmpty() ? List.of() : skippedGroups(read, syntax);
+                        recovered.isEmpty() ? List.of() : skippedGroups(read, variables, syntax);
                 groups.addAll(read.groups());
                 groups.addAll(kept);
                 if (kept.isEmpty() && (wholeFiles || read.text().contains("\n---"))) {
@@ -72,7 +77,7 @@ final class Quarantine {
                                     recovered));
                 }
             } else if (wholeFiles) {
-                Optional<List<RuleGroupSpec>> kept = lastValidGroups(file, syntax);
+                Optional<List<RuleGroupSpec>> kept = lastValidGroups(file, variables, syntax);
                 kept.ifPresent(groups::addAll);
                 bad.add(
                         report(
@@ -102,23 +107,28 @@ final class Quarantine {
         return file.toAbsolutePath().normalize().toString();
     }
 
-    private List<RuleGroupSpec> skippedGroups(FileRead read, ExpressionSyntax syntax) {
+    private List<RuleGroupSpec> skippedGroups(
+            FileRead read, List<String> variables, ExpressionSyntax syntax) {
         return SkippedGroups.among(
-                lastValidGroups(read.file(), syntax).orElse(List.of()), read.text(), read.groups());
+                lastValidGroups(read.file(), variables, syntax).orElse(List.of()),
+                read.text(),
+                read.groups());
     }
 
-    private Optional<List<RuleGroupSpec>> lastValidGroups(Path file, ExpressionSyntax syntax) {
+    private Optional<List<RuleGroupSpec>> lastValidGroups(
+            Path file, List<String> variables, ExpressionSyntax syntax) {
         var problems = new Problems();
         try (var _ = RequestMemory.uncharged()) {
             return lastValid
                     .read(absoluteName(file))
                     .map(text ->
-                            RuleVariables.readRules(
-                                    file.toString(),
-                                    text,
-                                    syntax,
-                                    RuleFile.Unknown.REFUSED,
-                                    problems))
+                            RuleVariables.of(variables)
+                                    .readRules(
+                                            file.toString(),
+                                            text,
+                                            syntax,
+                                            RuleFile.Unknown.REFUSED,
+                                            problems))
                     .filter(_ -> problems.isEmpty());
         }
     }

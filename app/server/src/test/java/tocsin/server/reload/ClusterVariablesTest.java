@@ -46,6 +46,7 @@ class ClusterVariablesTest {
                 folder.resolve("tocsin.yml"),
                 """
                 rule_files: [rules.yml]
+                rule_variables: [OWN]
                 external_labels: {site: $SITE, replica: 'pod-${OWN}'}
                 problems: {alerts: false}
                 """);

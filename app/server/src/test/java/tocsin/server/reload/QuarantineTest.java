@@ -41,7 +41,7 @@ class QuarantineTest {
 
     private List<String> groups() {
         return quarantine
-                .read(List.of(folder + "/*.yml"), SYNTAX, wholeFiles, new Problems())
+                .read(List.of(folder + "/*.yml"), List.of(), SYNTAX, wholeFiles, new Problems())
                 .stream()
                 .map(RuleGroupSpec::name)
                 .toList();

@@ -6,12 +6,14 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.internal.TenantIds;
+import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.ExpressionLink;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink;
 import tocsin.rules.internal.time.Slots;
 
 import java.util.ArrayList;
@@ -67,10 +69,29 @@ public final class Rule {
                             rule,
                             group,
                             place,
-                            language.compile(rule.expression()),
+                            expression(rule, language),
                             RuleOrigin.of(expressions)));
         }
         return rules;
+    }
+
+    private static Expression expression(RuleSpec rule, Expressions language) {
+        if (rule.failure().isPresent()) {
+            return new Failing(rule.expression(), rule.failure().get());
+        }
+        return language.compile(rule.expression());
+    }
+
+    private record Failing(String canonical, String error) implements Expression {
+        @Override
+        public List<SampleSink.Sample> evaluate(long atMillis) throws EvaluationException {
+            throw new EvaluationException(error);
+        }
+
+        @Override
+        public List<List<Matcher>> selectors() {
+            return List.of();
+        }
     }
 
     private static Expressions.Together together(RuleGroupSpec group) {

@@ -90,7 +90,12 @@ public final class ConfigFiles {
                                 text,
                                 own,
                                 globs,
-                                () -> RuleFiles.read(globs, ofServer, problems),
+                                () ->
+                                        RuleFiles.read(
+                                                globs,
+                                                own.settings().ruleVariables(),
+                                                ofServer,
+                                                problems),
                                 problems)
                         .orElseThrow(() -> new CommandException(problems.report().strip()));
         try {

@@ -10,6 +10,7 @@ import tocsin.rules.RuleFile;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.RuleVariablesOption;
 import tocsin.server.cli.command.Streams;
 
 import java.nio.file.Path;
@@ -46,6 +47,8 @@ public final class CheckRules implements Callable<Integer> {
 
     @Mixin LiveCheck live = new LiveCheck();
 
+    @Mixin final RuleVariablesOption variables = new RuleVariablesOption();
+
     @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
     List<Path> files = List.of();
 
@@ -74,7 +77,8 @@ public final class CheckRules implements Callable<Integer> {
                                 .orElseThrow(() ->
                                         new CommandException(
                                                 "--language: expected promql, metricsql, logsql or"
-                                                        + " logql")));
+                                                        + " logql")),
+                        variables.read());
         var valid = new ArrayList<LiveCheck.Source>();
         RuleCheck.Verdict verdict;
         if (files.isEmpty()) {

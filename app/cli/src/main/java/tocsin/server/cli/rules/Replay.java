@@ -340,6 +340,7 @@ public final class Replay implements Callable<Integer> {
         List<RuleGroupSpec> groups =
                 RuleFiles.read(
                         patterns,
+                        own.ruleVariables(),
                         new StorageSyntax(
                                 RuleSyntax.of(Features.parser(globals.features())),
                                 storages(own),

@@ -29,11 +29,18 @@ public record RuleCheck(
         String features,
         RuleFile.Unknown unknown,
         boolean duplicates,
-        QueryLanguage language) {
-    /// A check of PromQL.
+        QueryLanguage language,
+        RuleVariables variables) {
+    /// A check of PromQL, without a `tocsin.yml`.
     public RuleCheck(
             Streams streams, String features, RuleFile.Unknown unknown, boolean duplicates) {
-        this(streams, features, unknown, duplicates, QueryLanguage.PROMQL);
+        this(
+                streams,
+                features,
+                unknown,
+                duplicates,
+                QueryLanguage.PROMQL,
+                RuleVariables.of(List.of()));
     }
 
     static final int LINT_FAILED = 3;
@@ -79,7 +86,7 @@ public record RuleCheck(
     Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
         var problems = new Problems();
         var syntax = RuleSyntax.forAnyStorage(Features.parser(features), language);
-        List<RuleGroupSpec> groups = RuleVariables.readRules(name, text, syntax, unknown, problems);
+        List<RuleGroupSpec> groups = variables.readRules(name, text, syntax, unknown, problems);
         problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
             failed(problems.all().stream().map(Problems.Problem::toString).toList());

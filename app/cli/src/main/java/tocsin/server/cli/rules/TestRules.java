@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +21,7 @@ import tocsin.rules.unittest.RuleTestRun;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.RuleVariablesOption;
 import tocsin.server.cli.routingtest.TestFile;
 import tocsin.server.cli.routingtest.TestedConfig;
 import tocsin.yaml.Problems;
@@ -51,6 +53,8 @@ public final class TestRules implements Callable<Integer> {
 
     @Option(names = "--junit", description = "Write the results to this file as JUnit XML.")
     Optional<Path> junit = Optional.empty();
+
+    @Mixin final RuleVariablesOption variables = new RuleVariablesOption();
 
     @Parameters(arity = "1..*", description = "Test files.")
     List<Path> files = List.of();
@@ -88,11 +92,16 @@ public final class TestRules implements Callable<Integer> {
         List<RuleGroupSpec> groups;
         TestedConfig config;
         try {
+            String written = ConfigFiles.text(file);
+            RuleVariables listed =
+                    variables.readOr(
+                            new TestFile(file, RuleVariables.withNames(written), new Problems())
+                                    .tocsinConfig());
             // A test that expects the text of a variable passes with and without the expansion.
             TestFile read =
-                    RuleVariables.read(
+                    listed.read(
                             file.toString(),
-                            ConfigFiles.text(file),
+                            written,
                             (text, found) -> new TestFile(file, text, found),
                             problems);
             tests = read.tests();
@@ -102,7 +111,7 @@ public final class TestRules implements Callable<Integer> {
                             globals.features(),
                             Features.parser(globals.features()),
                             problems);
-            groups = config.groups(groups(tests, problems));
+            groups = config.groups(groups(tests, listed, problems));
         } catch (CommandException e) {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
         }
@@ -165,7 +174,8 @@ public final class TestRules implements Callable<Integer> {
                 options, RuleTemplates::new, (_, loop) -> config.open(index, loop));
     }
 
-    private List<RuleGroupSpec> groups(RuleTestFile tests, Problems problems) {
+    private List<RuleGroupSpec> groups(
+            RuleTestFile tests, RuleVariables listed, Problems problems) {
         Path folder = folder(tests);
         var groups = new ArrayList<RuleGroupSpec>();
         for (String glob : tests.ruleFiles()) {
@@ -179,7 +189,7 @@ public final class TestRules implements Callable<Integer> {
             }
             for (Path file : found) {
                 groups.addAll(
-                        RuleVariables.readRules(
+                        listed.readRules(
                                 file.toString(),
                                 ConfigFiles.text(file),
                                 RuleSyntax.of(Features.parser(globals.features())),

@@ -17,6 +17,7 @@ import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.RuleVariablesOption;
 import tocsin.server.cli.query.PromQuery;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
@@ -77,6 +78,8 @@ public final class CreateRuleBlocks implements Callable<Integer> {
             description = "Default evaluation interval.")
     String interval = "60s";
 
+    @Mixin final RuleVariablesOption variables = new RuleVariablesOption();
+
     @Parameters(arity = "1..*", paramLabel = "rule-files", description = "Rule files.")
     List<Path> files = List.of();
 
@@ -125,16 +128,24 @@ public final class CreateRuleBlocks implements Callable<Integer> {
     private List<BackfillRule> rules() {
         Duration standard = length(interval);
         var problems = new Problems();
+        RuleVariables listed = variables.read();
         var rules = new ArrayList<BackfillRule>();
         for (Path file : files) {
             String text = ConfigFiles.text(file);
             var syntax = RuleSyntax.of(Features.parser(globals.features()));
             for (var group :
-                    RuleVariables.readRules(
+                    listed.readRules(
                             file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems)) {
                 Duration every = group.interval().orElse(standard);
                 for (RuleSpec rule : group.rules()) {
                     switch (rule) {
+                        case RuleSpec.Recording _ when rule.failure().isPresent() ->
+                                problems.add(
+                                        new Problems.Problem(
+                                                file.toString(),
+                                                rule.line(),
+                                                "",
+                                                rule.failure().get()));
                         case RuleSpec.Recording recording ->
                                 rules.add(new BackfillRule(group, recording, every));
                         case RuleSpec.Alerting alerting ->
