@@ -50,6 +50,8 @@ spec:
                 - --alertmanager.url={{ include "tocsin.scheme" . }}://{{ $name }}-web.{{ .Release.Namespace }}.svc:9093{{ include "tocsin.prefix" . }}
                 {{- if $backup.samples }}
                 - --samples
+                {{- else if eq (toString $backup.samples) "false" }}
+                - --samples=false
                 {{- end }}
                 {{- if $backup.httpConfigSecret }}
                 - --http.config.file=/etc/tocsin-client/http.yml

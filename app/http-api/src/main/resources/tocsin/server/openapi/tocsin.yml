@@ -663,7 +663,7 @@ paths:
     post:
       summary: Download a backup
       x-role: admin
-      parameters: [{name: samples, in: query, description: Include samples, schema: {type: boolean}}]
+      parameters: [{name: samples, in: query, description: "Whether to include samples. Without it, they are included unless the member cannot capture them", schema: {type: boolean}}]
       responses:
         "200": {description: OK, content: {application/zip: {}}}
         "409": {description: Another backup is in progress, content: {application/json: {schema: {$ref: "#/components/schemas/Refusal"}}}}

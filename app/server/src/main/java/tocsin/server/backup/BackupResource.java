@@ -1,17 +1,20 @@
 package tocsin.server.backup;
 
-import jakarta.ws.rs.DefaultValue;
+import com.google.common.util.concurrent.Uninterruptibles;
+
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.web.Role;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.backup.BackupSource.Samples;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
@@ -19,6 +22,7 @@ import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -28,6 +32,10 @@ import java.util.function.Supplier;
 @RequiresRole(Role.ADMIN)
 public final class BackupResource {
     private static final Logger LOG = LoggerFactory.getLogger(BackupResource.class);
+
+    /// A client can have the whole archive, and ask for the next, before its request has ended
+    /// here.
+    private static final Duration HANDOVER = Duration.ofSeconds(2);
 
     private final BackupSource source;
     private final Supplier<ClusterStatus> cluster;
@@ -39,21 +47,25 @@ public final class BackupResource {
     }
 
     @POST
-    public Response backup(@QueryParam("samples") @DefaultValue("false") String samples) {
-        if (!samples.matches("true|false")) {
-            throw JsonAnswer.refused(400, "samples: expected true or false");
-        }
+    public Response backup(@QueryParam("samples") @Nullable String samples) {
+        Samples wanted =
+                switch (samples) {
+                    case null -> Samples.IF_POSSIBLE;
+                    case "true" -> Samples.REQUIRED;
+                    case "false" -> Samples.NONE;
+                    default -> throw JsonAnswer.refused(400, "samples: expected true or false");
+                };
         if (cluster.get().status().equals("settling")) {
             throw JsonAnswer.refused(
                     503,
                     "this member is still joining the cluster and may lack state; try again later");
         }
-        StreamingOutput archive = out -> stream(out, Boolean.parseBoolean(samples));
+        StreamingOutput archive = out -> stream(out, wanted);
         return Response.ok(archive, "application/zip").header("Cache-Control", "no-store").build();
     }
 
-    private void stream(OutputStream out, boolean samples) {
-        if (!running.tryAcquire()) {
+    private void stream(OutputStream out, Samples samples) {
+        if (!Uninterruptibles.tryAcquireUninterruptibly(running, HANDOVER)) {
             throw JsonAnswer.refused(409, "another backup of this member is in progress");
         }
         try {

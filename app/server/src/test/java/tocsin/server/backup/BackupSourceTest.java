@@ -2,6 +2,8 @@ package tocsin.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
@@ -42,12 +44,22 @@ final class BackupSourceTest {
             Files.write(block.resolve("chunks/000001"), new byte[12], StandardOpenOption.WRITE);
 
             try (var out = Files.newOutputStream(archive)) {
-                new BackupSource(data, 1, Map::of, store, InstantSource.system())
-                        .writeTo(out, /* withSamples= */ true);
+                new BackupSource(
+                                data,
+                                1,
+                                Map::of,
+                                store,
+                                InstantSource.system(),
+                                () -> Instant.EPOCH,
+                                () -> true)
+                        .writeTo(out, BackupSource.Samples.REQUIRED);
             }
 
             try (var zip = new ZipFile(archive.toFile())) {
                 assertThat(zip.getEntry(data.relativize(block) + "/damaged")).isNotNull();
+                assertThat(zip.getInputStream(zip.getEntry("manifest.json")))
+                        .asString(UTF_8)
+                        .contains("samples of the damaged block " + block.getFileName());
             }
         }
     }

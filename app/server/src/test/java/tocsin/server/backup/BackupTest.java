@@ -16,6 +16,7 @@ import tocsin.server.fixture.Installation;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
@@ -23,6 +24,55 @@ import java.util.Set;
 @Tag("long")
 class BackupTest {
     @TempDir Path root;
+
+    @Test
+    void scheduledBackupsOfAnEmptyMemberDoNotReplaceTheLastOneBeforeTheLoss() throws Exception {
+        Path folder = Files.createDirectory(root.resolve("backups"));
+        try (var site = new Installation(root)) {
+            Endpoint lost = site.tocsin("lost");
+            lost.silence("Muted");
+            backUpInAnotherSecond(lost, folder);
+            backUpInAnotherSecond(lost, folder);
+            String[] before = folder.toFile().list();
+            assertThat(before).hasSize(1);
+            site.stop(lost);
+            awaitAnotherSecond();
+
+            Endpoint empty = site.tocsin("empty");
+            backUpInAnotherSecond(empty, folder);
+            backUpInAnotherSecond(empty, folder);
+            assertThat(folder.toFile().list()).hasSize(2).contains(before);
+            site.stop(empty);
+
+            assertThat(
+                            Cli.runSilently(
+                                    "restore",
+                                    folder.resolve(before[0]).toString(),
+                                    "--storage.path=" + root.resolve("restored")))
+                    .isZero();
+            Endpoint restored = site.tocsin("restored");
+            assertThat(restored.silences()).hasSize(1);
+            backUpInAnotherSecond(restored, folder);
+            backUpInAnotherSecond(restored, folder);
+            assertThat(folder.toFile().list()).hasSize(1);
+        }
+    }
+
+    private static void backUpInAnotherSecond(Endpoint member, Path folder) {
+        awaitAnotherSecond();
+        assertThat(
+                        Cli.runSilently(
+                                "backup",
+                                folder.toString(),
+                                "--keep=1",
+                                "--alertmanager.url=" + member.url()))
+                .isZero();
+    }
+
+    private static void awaitAnotherSecond() {
+        long second = Instant.now().getEpochSecond();
+        eventually(() -> assertThat(Instant.now().getEpochSecond()).isGreaterThan(second));
+    }
 
     @Test
     void anEmptyClusterGetsEverythingFromOneRestoredMember() throws Throwable {
@@ -49,13 +99,13 @@ class BackupTest {
 
             String archive = root.resolve("backup.zip").toString();
             String url = "--alertmanager.url=" + source.url();
-            assertThat(Cli.runSilently("backup", archive, url)).isZero();
+            assertThat(Cli.runSilently("backup", archive, url, "--no-samples")).isZero();
             assertThat(
                             Cli.runSilently(
                                     "restore", archive, "--storage.path=" + root.resolve("small")))
                     .isZero();
             assertThat(root.resolve("small/samples")).doesNotExist();
-            assertThat(Cli.runSilently("backup", archive, url, "--samples", "--force")).isZero();
+            assertThat(Cli.runSilently("backup", archive, url, "--force")).isZero();
             eventually(
                     () -> assertThat(root.resolve("source/samples/snapshots")).isEmptyDirectory());
             site.stop(source);

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,30 @@ final class ArchiveReader {
 
     static Manifest verify(Path archive) throws IOException {
         return read(archive, Long.MAX_VALUE, _ -> OutputStream.nullOutputStream());
+    }
+
+    /// Reads only the manifest.
+    static Manifest manifest(Path archive) throws IOException {
+        try (var zip = new ZipFile(archive.toFile())) {
+            return manifest(zip);
+        }
+    }
+
+    /// Copies an archive without its samples.
+    static void copyWithoutSamples(Path archive, OutputStream out) throws IOException {
+        try (var zip = new ZipFile(archive.toFile());
+                var writer = new ArchiveWriter(out)) {
+            Manifest rest = manifest(zip).withoutSamples();
+            for (String name : rest.files()) {
+                ZipEntry entry = entry(zip, name);
+                // The copy would give damaged contents a right checksum.
+                copy(zip, entry, OutputStream.nullOutputStream());
+                try (InputStream in = zip.getInputStream(entry)) {
+                    writer.addStream(name, in);
+                }
+            }
+            writer.finish(rest);
+        }
     }
 
     /// Writes nothing if the files are larger than the free space of the directory.
@@ -110,7 +136,16 @@ final class ArchiveReader {
                                 + "; use the version of Tocsin that wrote it");
             }
             var _ = Instant.parse(tree.path("createdAt").asText());
-            return json.treeToValue(tree, Manifest.class);
+            if (tree instanceof ObjectNode fields) {
+                // Archives up to 0.7.0 have neither.
+                fields.putIfAbsent("stateSince", fields.textNode(""));
+                fields.putIfAbsent("missing", fields.arrayNode());
+            }
+            Manifest manifest = json.treeToValue(tree, Manifest.class);
+            if (!manifest.stateSince().isEmpty()) {
+                var _ = Instant.parse(manifest.stateSince());
+            }
+            return manifest;
         } catch (JsonProcessingException | DateTimeParseException _) {
             throw new ZipException(Manifest.NAME + " is invalid");
         }

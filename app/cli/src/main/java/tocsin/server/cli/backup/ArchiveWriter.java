@@ -48,8 +48,7 @@ public final class ArchiveWriter implements AutoCloseable {
     /// Adds a file. If it cannot be opened, the archive is unchanged.
     public void addFile(String name, Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            begin(name);
-            in.transferTo(zip);
+            addStream(name, in);
         }
     }
 
@@ -58,20 +57,30 @@ public final class ArchiveWriter implements AutoCloseable {
         files.add(name);
     }
 
-    /// Marks the archive as complete.
-    public void finish(Instant createdAt, boolean samples) throws IOException {
+    /// Adds what a stream has.
+    void addStream(String name, InputStream in) throws IOException {
+        begin(name);
+        in.transferTo(zip);
+    }
+
+    /// Ends the archive with its [Manifest].
+    public void finish(Instant createdAt, Instant stateSince, boolean samples, List<String> missing)
+            throws IOException {
+        finish(
+                new Manifest(
+                        Manifest.FORMAT,
+                        Version.TOCSIN,
+                        createdAt.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        stateSince.truncatedTo(ChronoUnit.SECONDS).toString(),
+                        samples,
+                        missing,
+                        entries,
+                        files));
+    }
+
+    void finish(Manifest manifest) throws IOException {
         zip.putNextEntry(new ZipEntry(Manifest.NAME));
-        zip.write(
-                new ObjectMapper()
-                        .writerWithDefaultPrettyPrinter()
-                        .writeValueAsBytes(
-                                new Manifest(
-                                        Manifest.FORMAT,
-                                        Version.TOCSIN,
-                                        createdAt.truncatedTo(ChronoUnit.SECONDS).toString(),
-                                        samples,
-                                        entries,
-                                        files)));
+        zip.write(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
     }
 
     @Override

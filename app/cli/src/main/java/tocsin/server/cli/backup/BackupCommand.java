@@ -1,10 +1,15 @@
 package tocsin.server.cli.backup;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import tocsin.files.internal.FileErrors;
+import tocsin.server.cli.backup.ArchiveFolder.SamplesIn;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 
@@ -12,13 +17,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `backup`: downloads an archive, which gets its name only after it has been verified.
+/// `backup`: downloads an archive. It takes the state first and the samples in a second request, so
+/// that a failure of the samples does not cost the rest.
 @Command(name = "backup", description = "Save the state of a running member to an archive.")
 public final class BackupCommand implements Callable<Integer> {
     /// The server sends nothing while it waits for a compaction and writes the head as blocks.
@@ -26,13 +32,22 @@ public final class BackupCommand implements Callable<Integer> {
 
     private final Globals globals;
 
+    @Spec @Nullable CommandSpec spec;
+
     @Parameters(
             paramLabel = "FILE",
             description = "The ZIP archive to write; with --keep, its directory.")
     Path file = Path.of("");
 
-    @Option(names = "--samples", description = "Include the samples of the embedded store.")
-    boolean samples;
+    @Option(
+            names = "--samples",
+            negatable = true,
+            defaultValue = "true",
+            fallbackValue = "true",
+            description =
+                    "Include the samples of the embedded store. With --keep, older archives keep"
+                            + " theirs only if this flag is given.")
+    boolean samples = true;
 
     @Option(names = "--force", description = "Replace the file if it exists.")
     boolean force;
@@ -40,7 +55,9 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "COUNT",
-            description = "Name the archive after the time, and keep only this many such archives.")
+            description =
+                    "Name the archive after the time, and keep this many such archives, and the"
+                            + " last before a total loss.")
     Optional<Integer> keep = Optional.empty();
 
     public BackupCommand(Globals globals) {
@@ -50,51 +67,87 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (keep.isEmpty()) {
-            write(file);
-            return 0;
+            return status(file, write(file));
         }
         var archives = new ArchiveFolder(file, keep.get());
-        Path newest = archives.next(Instant.now());
-        write(newest);
-        archives.prune(newest)
-                .forEach(old -> globals.streams().out().print("Deleted " + old + "\n"));
+        Instant now = Instant.now();
+        archives.deleteAbandonedDrafts(now);
+        Path newest = archives.next(now);
+        List<String> missing = write(newest);
+        archives.prune(newest, samplesIn(), line -> globals.streams().out().print(line + "\n"));
+        return status(newest, missing);
+    }
+
+    private SamplesIn samplesIn() {
+        if (!samples) {
+            return SamplesIn.NONE;
+        }
+        boolean isGiven =
+                spec != null && spec.commandLine().getParseResult().hasMatchedOption("--samples");
+        return isGiven ? SamplesIn.ALL : SamplesIn.NEWEST;
+    }
+
+    private static int status(Path archive, List<String> missing) {
+        if (!missing.isEmpty()) {
+            throw new CommandException(
+                    archive + " is incomplete: it lacks " + String.join("; ", missing));
+        }
         return 0;
     }
 
-    private void write(Path file) {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
+    /// Returns what the archive lacks.
+    private List<String> write(Path file) {
+        boolean exists = Files.exists(file);
+        if (exists && !Files.isRegularFile(file)) {
             throw new CommandException(file + " is not a regular file");
         }
-        if (Files.exists(file) && !force) {
+        if (exists && !force) {
             throw new CommandException(file + " exists; use --force to replace it");
         }
-        try {
-            Manifest manifest = download(file);
-            globals.streams().out().print("Wrote " + file + " (" + manifest.summary() + ")\n");
+        try (var state = new Draft(file)) {
+            try (OutputStream out = state.open()) {
+                globals.own().download("/backup?samples=false", Duration.ZERO, out);
+            }
+            Manifest ofState = state.verify();
+            // An archive that is replaced may have samples, so it stays for as long as possible.
+            boolean waits = exists && samples;
+            if (!waits) {
+                state.install();
+            }
+            if (!samples) {
+                return written(file, ofState);
+            }
+            String error;
+            try {
+                return written(file, writeWithSamples(file));
+            } catch (IOException e) {
+                error = FileErrors.describe(e);
+            } catch (CommandException e) {
+                error = String.valueOf(e.getMessage());
+            }
+            if (waits) {
+                state.install();
+            }
+            var _ = written(file, ofState);
+            return List.of("the samples (" + error + "). To leave them out, use --no-samples");
         } catch (IOException e) {
             throw new CommandException("cannot back up to " + file + ": " + FileErrors.describe(e));
         }
     }
 
-    private Manifest download(Path file) throws IOException {
-        Path directory = file.toAbsolutePath().resolveSibling("").toRealPath();
-        Path partial = Files.createTempFile(directory, "tocsin-backup-", ".partial");
-        partial.toFile().deleteOnExit();
-        try {
-            try (OutputStream out = Files.newOutputStream(partial)) {
-                globals.own()
-                        .download(
-                                "/backup?samples=" + samples,
-                                samples ? SNAPSHOT_TIMEOUT : Duration.ZERO,
-                                out);
+    private Manifest writeWithSamples(Path file) throws IOException {
+        try (var whole = new Draft(file)) {
+            try (OutputStream out = whole.openLeavingRoom()) {
+                globals.own().download("/backup?samples=true", SNAPSHOT_TIMEOUT, out);
             }
-            Manifest manifest = ArchiveReader.verify(partial);
-            BackupFiles.sync(partial);
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            BackupFiles.sync(directory);
+            Manifest manifest = whole.verify();
+            whole.install();
             return manifest;
-        } finally {
-            Files.deleteIfExists(partial);
         }
+    }
+
+    private List<String> written(Path file, Manifest manifest) {
+        globals.streams().out().print("Wrote " + file + " (" + manifest.summary() + ")\n");
+        return manifest.missing();
     }
 }

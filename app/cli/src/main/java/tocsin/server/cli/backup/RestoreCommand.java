@@ -9,6 +9,7 @@ import tocsin.files.internal.PrivateFiles;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.configs.HistorySchema;
+import tocsin.server.files.DataPrivacy;
 import tocsin.server.files.RestoreMarker;
 import tocsin.storage.block.BlockFolders;
 
@@ -52,7 +53,12 @@ public final class RestoreCommand implements Callable<Integer> {
             Manifest manifest = dryRun ? ArchiveReader.verify(file) : restore();
             String done = dryRun ? "Verified " + file : "Restored " + file + " into " + directory;
             globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
-            return 0;
+            manifest.missing()
+                    .forEach(what ->
+                            globals.streams()
+                                    .err()
+                                    .print("Warning: the archive lacks " + what + "\n"));
+            return dryRun && !manifest.missing().isEmpty() ? 1 : 0;
         } catch (IOException e) {
             throw new CommandException("cannot restore " + file + ": " + FileErrors.describe(e));
         }
@@ -68,7 +74,7 @@ public final class RestoreCommand implements Callable<Integer> {
                                 + "); stop its member and move the directory away");
             }
         }
-        Files.createDirectories(directory);
+        PrivateFiles.createFolder(directory);
         try (FileChannel lock =
                 FileChannel.open(
                         directory.resolve("lock"),
@@ -95,6 +101,7 @@ public final class RestoreCommand implements Callable<Integer> {
             }
             RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
             install(staging);
+            DataPrivacy.protect(directory);
             return manifest;
         } finally {
             BlockFolders.remove(staging);
@@ -109,6 +116,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         try (Stream<Path> children = Files.list(staging)) {
             for (Path child : children.sorted().toList()) {
+                var _ = PrivateFiles.close(child);
                 Files.move(
                         child,
                         directory.resolve(staging.relativize(child)),

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.ZipFile;
 
 class ArchiveTest {
@@ -29,7 +30,7 @@ class ArchiveTest {
         try (var writer = new ArchiveWriter(Files.newOutputStream(file))) {
             writer.addText(name, "contents");
             if (finished) {
-                writer.finish(Instant.EPOCH, false);
+                writer.finish(Instant.EPOCH, Instant.EPOCH, false, List.of());
             }
         }
         return file;
@@ -77,6 +78,69 @@ class ArchiveTest {
         assertThat(restore(archive("state/../../../outside", true)).err())
                 .contains("unexpected path");
         assertThat(root.resolve("outside")).doesNotExist();
+    }
+
+    /// Runs a backup against a member that responds to the request for samples with an archive that
+    /// lacks something, or with an error if nothing is given.
+    private CliRun backUp(Path target, String... missing) throws IOException {
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    boolean samples = exchange.getRequestURI().toString().endsWith("samples=true");
+                    if (samples && missing.length == 0) {
+                        exchange.sendResponseHeaders(500, 0);
+                        exchange.getResponseBody().write("No space left on device".getBytes(UTF_8));
+                    } else {
+                        exchange.sendResponseHeaders(200, 0);
+                        try (var writer = new ArchiveWriter(exchange.getResponseBody())) {
+                            writer.addText("state/a/1.log", "contents");
+                            writer.finish(
+                                    Instant.EPOCH,
+                                    Instant.EPOCH,
+                                    samples,
+                                    samples ? List.of(missing) : List.of());
+                        }
+                    }
+                    exchange.close();
+                });
+        server.start();
+        try {
+            return CliRun.of(
+                    "backup",
+                    target.toString(),
+                    "--force",
+                    "--alertmanager.url=http://127.0.0.1:" + server.getAddress().getPort());
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void aFailureOfTheSamplesIsReportedAndDoesNotCostTheRest() throws IOException {
+        Path file = root.resolve("backup.zip");
+
+        CliRun run = backUp(file);
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("is incomplete", "No space left", "--no-samples");
+        assertThat(root.toFile().list()).containsExactly("backup.zip");
+        assertThat(restore(file).out()).contains("Restored", "without samples");
+    }
+
+    @Test
+    void anIncompleteArchiveIsAFailureButCanBeRestored() throws IOException {
+        Path file = root.resolve("backup.zip");
+
+        CliRun run = backUp(file, "samples of the damaged block X");
+
+        assertThat(run.status()).isEqualTo(1);
+        assertThat(run.err()).contains("is incomplete", "damaged block X");
+        assertThat(CliRun.of("restore", file.toString(), "--dry-run").status()).isEqualTo(1);
+        CliRun restored = restore(file);
+        assertThat(restored.status()).isZero();
+        assertThat(restored.err()).contains("damaged block X");
     }
 
     @Test
