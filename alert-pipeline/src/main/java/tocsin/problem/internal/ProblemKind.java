@@ -51,6 +51,8 @@ public enum ProblemKind {
     CLOCK_SKEWED(Level.WARNING, "cluster", Alarm.after(10, "TocsinClockSkewed", Origin.MEMBER)),
 
     STATE_LOST(Level.WARNING, "cluster", Alarm.after(10, "TocsinStateLost", Origin.MEMBER)),
+    RETENTION_TOO_SHORT(
+            Level.WARNING, "rules", Alarm.after(1, "TocsinRetentionTooShort", Origin.MEMBER)),
     OVERLOADED(Level.WARNING, "status", Alarm.released("TocsinOverloaded", Origin.DETECTOR)),
     EVALUATIONS_SKIPPED(Level.WARNING, "rules"),
     CPU_SHORTAGE(Level.WARNING, "status"),

@@ -41,6 +41,18 @@ public final class Selectors {
         return reads(expr).stream().map(read -> Duration.ofMillis(read.reach())).toList();
     }
 
+    /// The same, with the lookback where it applies.
+    public static List<Duration> reaches(Expr expr, Duration lookback) {
+        return reads(expr).stream()
+                .map(read -> (read.looksBack() ? lookback : Duration.ZERO).plusMillis(read.reach()))
+                .toList();
+    }
+
+    /// Whether a reach stands for a time that is fixed with `@`, or cannot be computed.
+    public static boolean isUnbounded(Duration reach) {
+        return reach.toMillis() > UNBOUNDED / 2;
+    }
+
     /// Whether more samples can only remove series from the result.
     static boolean reportsAbsence(Expr expr) {
         return switch (expr) {

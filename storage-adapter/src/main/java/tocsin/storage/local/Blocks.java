@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -425,17 +426,17 @@ final class Blocks {
 
     /// Applies time retention, then size retention.
     ///
-    /// @param expired receives the end of each block that can no longer be read
-    void retain(long oldestMillis, long maxBytes, LongConsumer expired) throws IOException {
+    /// @param expired receives each block that is deleted, while its files still exist
+    void retain(Retention.Horizon horizon, Consumer<Block> expired) throws IOException {
         var kept = new ArrayList<Block>();
         long bytes = 0;
         boolean full = false;
-        long expiredThrough = oldestMillis;
+        long expiredThrough = horizon.oldest();
         for (Block block : current.get().reversed()) {
             // Counted beside its replacement, a damaged block would push out intact ones.
             bytes += damaged.contains(block) ? 0 : block.bytes();
-            full |= maxBytes > 0 && bytes > maxBytes;
-            boolean old = block.meta().maxTime() <= oldestMillis;
+            full |= horizon.isExcess(block.meta().maxTime(), bytes);
+            boolean old = horizon.isOld(block.meta().maxTime());
             if (!old && !full) {
                 kept.add(block);
                 continue;
@@ -455,7 +456,7 @@ final class Blocks {
             put(kept);
             for (Block block : before) {
                 if (!kept.contains(block)) {
-                    expired.accept(block.meta().maxTime());
+                    expired.accept(block);
                     obsolete.add(block.folder());
                 }
             }

@@ -59,6 +59,7 @@ final class Compactor {
                     .withZone(ZoneOffset.UTC);
 
     private final StoreSettings settings;
+    private final Retention retention;
     private final Head head;
     private final Blocks blocks;
     private final Logs logs;
@@ -82,11 +83,16 @@ final class Compactor {
             HeadSnapshots snapshots,
             RandomGenerator random) {
         this.settings = settings;
+        this.retention = new Retention(settings.folder(), settings.retention());
         this.head = head;
         this.blocks = blocks;
         this.logs = logs;
         this.snapshots = snapshots;
         this.random = random;
+    }
+
+    Retention retention() {
+        return retention;
     }
 
     void maintain(Instant now) throws IOException {
@@ -103,8 +109,7 @@ final class Compactor {
         boolean isShortOfMemory = head.foldLate();
         // Free space first, because nothing else succeeds on a full disk.
         blocks.deleteObsolete();
-        long oldest = now.minus(settings.retention()).toEpochMilli();
-        blocks.retain(oldest, settings.retentionBytes(), head::reportExpiry);
+        long oldest = retention.apply(blocks, now, head::reportExpiry);
         if (isPartial()) {
             trimPartialHead(now);
             return;
@@ -125,7 +130,10 @@ final class Compactor {
 
     private void compact(Instant now) throws IOException {
         long range = settings.blockRange().toMillis();
-        long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
+        long largest =
+                Math.min(
+                        LARGEST_BLOCK.toMillis(),
+                        settings.retention().shortestTime().toMillis() / 10);
         blocks.compact(range, largest, () -> BlockNames.next(now, random));
     }
 

@@ -144,6 +144,11 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return replica;
     }
 
+    /// Returns what decides how long samples are kept.
+    public Retention retention() {
+        return compactor.retention();
+    }
+
     /// Checks the format of the blocks, head snapshot, WAL and checkpoints without changing them.
     ///
     /// @throws tocsin.durable.NewerFormatException if a file has a newer format

@@ -35,6 +35,11 @@ public final class StoreReplica {
         return settings;
     }
 
+    /// Which blocks the store keeps.
+    public Retention retention() {
+        return compactor.retention();
+    }
+
     /// The store's head.
     public HeadReplica head() {
         return head;

@@ -4,12 +4,11 @@ import tocsin.storage.head.SeriesLimits;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The settings of the embedded store.
 ///
 /// @param folder the data directory, created if missing
-/// @param retention how long samples are kept
-/// @param retentionBytes the limit on the total size of blocks; 0 for none
 /// @param blockRange the duration of the smallest blocks
 /// @param lateWindow the out-of-order window
 /// @param syncBeforeAnswer whether a write waits for fsync; see `WalSettings`
@@ -17,8 +16,7 @@ import java.time.Duration;
 /// @param limits the limits on series
 public record StoreSettings(
         Path folder,
-        Duration retention,
-        long retentionBytes,
+        RetentionLimits retention,
         Duration blockRange,
         Duration lateWindow,
         boolean syncBeforeAnswer,
@@ -26,12 +24,11 @@ public record StoreSettings(
         SeriesLimits limits) {
     private static final int EXEMPLARS = 100_000;
 
-    /// Prometheus's defaults: 15 days, two-hour blocks and no out-of-order window.
+    /// Prometheus's defaults: two-hour blocks and no out-of-order window.
     public static StoreSettings of(Path folder) {
         return new StoreSettings(
                 folder,
-                Duration.ofDays(15),
-                0,
+                RetentionLimits.NONE,
                 Duration.ofHours(2),
                 Duration.ZERO,
                 false,
@@ -48,70 +45,43 @@ public record StoreSettings(
         if (mostExemplars < 0) {
             throw new IllegalArgumentException(mostExemplars + " exemplars");
         }
-        if (lateWindow.isNegative() || retention.isNegative() || retention.isZero()) {
+        if (lateWindow.isNegative()) {
             throw new IllegalArgumentException(
-                    "retention "
-                            + retention
-                            + " must be positive, and the out-of-order window must not be negative:"
-                            + " "
-                            + lateWindow);
+                    "the out-of-order window must not be negative: " + lateWindow);
         }
+    }
+
+    /// Returns a copy with other limits of retention.
+    public StoreSettings withRetention(RetentionLimits other) {
+        return new StoreSettings(
+                folder, other, blockRange, lateWindow, syncBeforeAnswer, mostExemplars, limits);
     }
 
     /// Returns a copy with another retention time and size.
     public StoreSettings withRetention(Duration time, long bytes) {
-        return new StoreSettings(
-                folder,
-                time,
-                bytes,
-                blockRange,
-                lateWindow,
-                syncBeforeAnswer,
-                mostExemplars,
-                limits);
+        return withRetention(RetentionLimits.of(time, bytes));
     }
 
     /// Returns a copy with another retention time.
     public StoreSettings withRetention(Duration other) {
-        return withRetention(other, retentionBytes);
+        return withRetention(new RetentionLimits(Optional.of(other), retention.bytes()));
     }
 
     /// Returns a copy with another out-of-order window.
     public StoreSettings withLateWindow(Duration other) {
         return new StoreSettings(
-                folder,
-                retention,
-                retentionBytes,
-                blockRange,
-                other,
-                syncBeforeAnswer,
-                mostExemplars,
-                limits);
+                folder, retention, blockRange, other, syncBeforeAnswer, mostExemplars, limits);
     }
 
     /// Returns a copy with another exemplar capacity.
     public StoreSettings withExemplars(int limit) {
         return new StoreSettings(
-                folder,
-                retention,
-                retentionBytes,
-                blockRange,
-                lateWindow,
-                syncBeforeAnswer,
-                limit,
-                limits);
+                folder, retention, blockRange, lateWindow, syncBeforeAnswer, limit, limits);
     }
 
     /// Returns a copy with other limits.
     public StoreSettings withLimits(SeriesLimits other) {
         return new StoreSettings(
-                folder,
-                retention,
-                retentionBytes,
-                blockRange,
-                lateWindow,
-                syncBeforeAnswer,
-                mostExemplars,
-                other);
+                folder, retention, blockRange, lateWindow, syncBeforeAnswer, mostExemplars, other);
     }
 }

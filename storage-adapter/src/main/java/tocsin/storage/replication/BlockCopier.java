@@ -7,7 +7,7 @@ import tocsin.durable.NewerFormatException;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.local.BlockDamage;
-import tocsin.storage.local.StoreSettings;
+import tocsin.storage.local.Retention;
 import tocsin.storage.replication.Protocol.BlockInfo;
 
 import java.io.IOException;
@@ -242,7 +242,7 @@ final class BlockCopier {
         long from =
                 Math.max(
                         damage.minTime(),
-                        local.clock().millis() - local.store().settings().retention().toMillis());
+                        local.clock().millis() - local.store().retention().time().toMillis());
         if (damage.samples() > 0
                 && local.deletions().all().stream()
                         .noneMatch(
@@ -264,15 +264,19 @@ final class BlockCopier {
     }
 
     private boolean isRetained(BlockInfo block, List<BlockInfo> own) {
-        StoreSettings settings = local.store().settings();
+        Retention.Horizon horizon =
+                local.store()
+                        .retention()
+                        .horizon(
+                                local.clock().instant(),
+                                own.stream().mapToLong(BlockInfo::bytes).sum());
         long newerBytes =
                 own.stream()
                         .filter(each -> each.minTime() >= block.maxTime())
                         .mapToLong(BlockInfo::bytes)
                         .sum();
-        return block.maxTime() > local.clock().millis() - settings.retention().toMillis()
-                && (settings.retentionBytes() == 0
-                        || newerBytes + block.bytes() <= settings.retentionBytes());
+        return !horizon.isOld(block.maxTime())
+                && !horizon.isExcess(block.maxTime(), newerBytes + block.bytes());
     }
 
     /// Copies all wanted blocks. One thread at a time.

@@ -42,9 +42,7 @@ final class DeletionLog {
         long oldest =
                 store.blocks().stream()
                         .mapToLong(BlockMeta::minTime)
-                        .reduce(
-                                clock.millis() - store.replica().settings().retention().toMillis(),
-                                Math::min);
+                        .reduce(clock.millis() - store.retention().time().toMillis(), Math::min);
         return applied.stream().filter(request -> request.to() >= oldest).toList();
     }
 

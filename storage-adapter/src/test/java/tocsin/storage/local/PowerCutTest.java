@@ -51,8 +51,7 @@ class PowerCutTest {
         var settings =
                 new StoreSettings(
                         disk.over(folder),
-                        Duration.ofDays(15),
-                        0,
+                        RetentionLimits.NONE,
                         Duration.ofHours(2),
                         Duration.ZERO,
                         true,

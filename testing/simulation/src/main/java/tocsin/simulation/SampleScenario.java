@@ -6,6 +6,7 @@ import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.head.SeriesLimits;
+import tocsin.storage.local.RetentionLimits;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.replication.ReplicationSettings;
 import tocsin.storage.replication.ReplicationStatus;
@@ -81,8 +82,7 @@ final class SampleScenario {
                 folder ->
                         new StoreSettings(
                                 folder,
-                                Duration.ofDays(1),
-                                0,
+                                RetentionLimits.of(Duration.ofDays(1), 0),
                                 BLOCK_RANGE,
                                 Duration.ZERO,
                                 false,

@@ -29,6 +29,7 @@ import tocsin.server.member.memory.MemoryPart;
 import tocsin.server.member.problems.ProblemsPart;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.rules.RuleWindows;
 import tocsin.server.member.rules.RulesPart;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.SampleIngestion;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /// One member of a cluster: its store, rules, pipeline and replicated maps. It creates no thread or
 /// socket and reads no clock of its own, so the server and the simulation run the same code.
@@ -66,6 +68,7 @@ public final class Member {
     private final SilencesPart silences;
     private final OnCallPart onCall;
     private final RulesPart rules;
+    private final RuleWindows windows;
     private final MemberHealth health;
     private final MemoryPart memory;
     private final TeamsPart teams;
@@ -117,6 +120,7 @@ public final class Member {
                         config.own(),
                         settings.externalUrl(),
                         environment);
+        windows = new RuleWindows(store.store().retention(), queries, storages);
         health = new MemberHealth(mesh, store.store(), rules, environment);
         if (!settings.shadowMode()) {
             mesh.channel(Alertmanagers.RELAY_CAPABILITY, Lane.BULK)
@@ -171,7 +175,7 @@ public final class Member {
             Runnable listener,
             List<Detector> detectors,
             MeshPart.Preparation preparation) {
-        problems.watch(detectors);
+        problems.watch(Stream.concat(Stream.of(windows), detectors.stream()).toList());
         exclusively(() -> {
             rulesLoaded = listener;
             rules.storages().use(config.own().storages(), storages);
@@ -230,6 +234,8 @@ public final class Member {
         }
         if (rerouted || !after.rules().equals(before.rules())) {
             load(after);
+        } else if (running) {
+            windows.apply(config.teams().isComplete());
         }
     }
 
@@ -244,6 +250,8 @@ public final class Member {
             sources.reloaded(config.teamLabel());
             evaluated = sources.expand(configuration);
             rules.use(configuration, evaluated);
+            windows.loaded(configuration);
+            windows.apply(config.teams().isComplete());
             changes.loaded(
                     configuration.rules(),
                     group -> stored.lastChange(group).orElse("a change to " + group.file()));

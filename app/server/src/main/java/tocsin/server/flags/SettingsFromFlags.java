@@ -34,7 +34,7 @@ public final class SettingsFromFlags {
     private static StoreSettings store(Options.Storage storage) {
         Options.Samples samples = storage.samples();
         return StoreSettings.of(storage.path().resolve("samples"))
-                .withRetention(samples.retention(), samples.bytes())
+                .withRetention(samples.retention())
                 .withLateWindow(samples.lateWindow())
                 .withExemplars(samples.exemplars());
     }

@@ -2,8 +2,13 @@ package tocsin.server.flags;
 
 import picocli.CommandLine.Option;
 
+import tocsin.storage.local.RetentionLimits;
+
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /// Flags for storage, retention and alert limits.
 final class StorageFlags {
@@ -24,13 +29,17 @@ final class StorageFlags {
 
     @Option(
             names = "--storage.samples.retention",
-            description = "How long to keep samples in the local store.")
-    Duration samplesRetention = Duration.ofDays(15);
+            description =
+                    "How long to keep samples in the local store. Without this flag, they also stay"
+                            + " for as long as a rule reads them.")
+    Duration samplesRetention = RetentionLimits.USUAL_TIME;
 
     @Option(
             names = "--storage.samples.retention-size",
             paramLabel = "BYTES",
-            description = "Maximum total size of sample blocks, such as 10GB; 0 for no limit.")
+            description =
+                    "Maximum total size of sample blocks, such as 10GB; 0 for no limit. Without"
+                        + " this flag, rules extend the retention up to three fifths of the disk.")
     long samplesBytes;
 
     @Option(
@@ -130,7 +139,7 @@ final class StorageFlags {
             description = "Minimum time before the first notification after a start.")
     Duration startDelay = Duration.ZERO;
 
-    Options.Storage storage() {
+    Options.Storage storage(Predicate<String> isGiven) {
         if (path.isEmpty()) {
             throw new IllegalArgumentException("tocsin: Options.StoragePath is required");
         }
@@ -139,8 +148,13 @@ final class StorageFlags {
         ServerFlags.positive("storage.samples.retention", samplesRetention);
         var samples =
                 new Options.Samples(
-                        samplesRetention,
-                        Math.max(0, samplesBytes),
+                        new RetentionLimits(
+                                isGiven.test("--storage.samples.retention")
+                                        ? Optional.of(samplesRetention)
+                                        : Optional.empty(),
+                                isGiven.test("--storage.samples.retention-size")
+                                        ? OptionalLong.of(Math.max(0, samplesBytes))
+                                        : OptionalLong.empty()),
                         outOfOrderWindow,
                         Math.max(0, exemplars));
         return new Options.Storage(Path.of(path), retention, maintenance, samples, history());

@@ -98,6 +98,7 @@ import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.environment.AlertmanagersPart;
+import tocsin.server.environment.DataDirectory;
 import tocsin.server.environment.DataFormat;
 import tocsin.server.environment.StoredHistory;
 import tocsin.server.environment.Telemetry;
@@ -130,8 +131,10 @@ import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
+import tocsin.storage.replication.ReplicationStatus;
 import tocsin.version.Version;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -230,7 +233,13 @@ record HttpRoutes(
                                 DataFormat.VERSION,
                                 member.mesh()::snapshot,
                                 member.store().store(),
-                                member.clock()),
+                                member.clock(),
+                                this::stateSince,
+                                () ->
+                                        member.ingestion()
+                                                .replicationStatus()
+                                                .map(ReplicationStatus::isComplete)
+                                                .orElse(true)),
                         cluster()));
         pages.add(new OpenApiResource(externalUrl));
         RunbooksMetric.register(registry, externalUrl);
@@ -264,6 +273,13 @@ record HttpRoutes(
 
     private ClusterStatuses cluster() {
         return new ClusterStatuses(member.mesh());
+    }
+
+    /// The history is the whole cluster's and is restored with a backup, so only a total loss moves
+    /// its start. The age of the directory stands in where the history's retention is short.
+    private Instant stateSince() throws IOException {
+        Instant own = DataDirectory.firstUse(options.storage().path());
+        return stored.disk().store().start().filter(own::isAfter).orElse(own);
     }
 
     private HistoryPart history() {
@@ -366,7 +382,7 @@ record HttpRoutes(
                         started,
                         options.flags(),
                         () -> member.config().current().ruleEngineYaml(),
-                        options.storage().samples().retention(),
+                        member.store().store().retention()::time,
                         new GaugeReading(registry)::value);
         var messages = new MessageMemory(budget, registry);
         return List.of(

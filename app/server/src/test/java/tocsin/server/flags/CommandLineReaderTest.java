@@ -71,9 +71,21 @@ class CommandLineReaderTest {
 
     @Test
     void sizesMayHaveUnits() {
-        assertThat(served("--storage.samples.retention-size=10GB").storage().samples().bytes())
+        assertThat(
+                        served("--storage.samples.retention-size=10GB")
+                                .storage()
+                                .samples()
+                                .retention()
+                                .bytes()
+                                .orElseThrow())
                 .isEqualTo(10L << 30);
-        assertThat(served("--storage.samples.retention-size=77").storage().samples().bytes())
+        assertThat(
+                        served("--storage.samples.retention-size=77")
+                                .storage()
+                                .samples()
+                                .retention()
+                                .bytes()
+                                .orElseThrow())
                 .isEqualTo(77);
         assertThat(refused("--storage.samples.retention-size=much")).contains("512MB or 10GB");
     }

@@ -43,6 +43,8 @@ final class DirectorySource implements TeamSource {
     /// What [#documents] last returned, which is what [TeamConfigs] asks about while it updates.
     private volatile Offer handedOut = offer;
 
+    private volatile boolean isComplete;
+
     private Snapshot snapshot = Snapshot.NONE;
     private String snapshotVersion = "";
     private String heartbeatVersion = "";
@@ -87,6 +89,11 @@ final class DirectorySource implements TeamSource {
         return !snapshot.incomplete();
     }
 
+    @Override
+    public boolean isComplete() {
+        return isComplete;
+    }
+
     /// Adds the documents to those of the teams.
     void start() {
         teams.add(this);
@@ -105,6 +112,7 @@ final class DirectorySource implements TeamSource {
             offered = snapshot;
             offeredErrors = errors;
             offer(snapshot.documents(), errors);
+            isComplete = !snapshot.incomplete();
             teams.changed();
         }
         if (snapshot.intervalSeconds() > 0) {

@@ -264,6 +264,11 @@ public final class TeamConfigs {
         }
     }
 
+    /// Whether every source has delivered all of its documents.
+    public boolean isComplete() {
+        return sources.stream().allMatch(TeamSource::isComplete);
+    }
+
     /// Reads all sources.
     public InForce update() {
         lock.lock();

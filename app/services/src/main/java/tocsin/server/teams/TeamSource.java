@@ -9,6 +9,11 @@ public interface TeamSource {
     /// All current documents. It must be quick, and is called from several threads.
     List<TeamDocument> documents();
 
+    /// False until the source has delivered all of its documents.
+    default boolean isComplete() {
+        return true;
+    }
+
     /// Where the last valid version of each document is kept for restarts, secrets included.
     ///
     /// It is empty for a source that stores only what [TeamConfigs#check] has accepted. The limits

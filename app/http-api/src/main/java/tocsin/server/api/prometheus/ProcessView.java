@@ -19,7 +19,7 @@ public record ProcessView(
         Instant started,
         SequencedMap<String, String> flags,
         Supplier<String> config,
-        Duration retention,
+        Supplier<Duration> retention,
         Function<String, OptionalDouble> gauges) {
     double gauge(String name) {
         return gauges.apply(name).orElse(0);

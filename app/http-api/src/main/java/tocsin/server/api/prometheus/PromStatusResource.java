@@ -85,7 +85,7 @@ public final class PromStatusResource {
         info.put("GOMEMLIMIT", Runtime.getRuntime().maxMemory());
         info.put("GOGC", "");
         info.put("GODEBUG", "");
-        info.put("storageRetention", DurationText.format(process.retention()));
+        info.put("storageRetention", DurationText.format(process.retention().get()));
         return tree(info);
     }
 

@@ -11,9 +11,11 @@ import tocsin.server.member.environment.Work;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.Housekeeping;
 import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.Retention;
 import tocsin.storage.local.StoreSettings;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /// The embedded store, and the loop that schedules its maintenance.
@@ -44,6 +46,7 @@ public record StorePart(
         } catch (IOException e) {
             throw new StartException("cannot open the store in " + settings.folder() + ": " + e, e);
         }
+        store.retention().keep(List.of(), Retention.Knowledge.NONE);
         EventLoop loop = environment.loop("store", LOOP_LIMIT);
         Executor io = environment.executor("store", Work.IO);
         environment.opened("housekeeping", Housekeeping.start(store, loop, io));

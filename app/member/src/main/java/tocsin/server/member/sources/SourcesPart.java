@@ -79,7 +79,7 @@ public final class SourcesPart {
                 new SourceMonitor(
                         store,
                         alerts,
-                        settings.store().retention(),
+                        settings.store().retention().shortestTime(),
                         settings.query().promql().syntax());
         problems = new SourceProblems(store);
         with.store().sources().judgeBy(monitor::liveness);
