@@ -1,6 +1,7 @@
 package tocsin.server.migration;
 
 import tocsin.alerts.AlertSchema;
+import tocsin.files.internal.PrivateFiles;
 import tocsin.labels.Fingerprint;
 import tocsin.mesh.Mesh;
 import tocsin.nflog.LogEntry;
@@ -49,7 +50,7 @@ public final class AlertmanagerExport {
         List<Silence> silences = silences(maps, now.minus(retention));
         Map<LogKey, ImportedEntry> log = notifications(maps, now);
         warnOfWhatStaysBehind(maps);
-        Files.createDirectories(target);
+        PrivateFiles.createFolder(target);
         new AlertmanagerFiles(
                         target,
                         SnapshotWriter.file(

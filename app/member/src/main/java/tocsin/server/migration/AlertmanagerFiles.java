@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 
+import tocsin.files.internal.PrivateFiles;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -103,8 +105,19 @@ final class AlertmanagerFiles {
     private Path draft(String name, byte[] contents) throws IOException {
         Path draft = directory.resolve(name + ".partial");
         Files.deleteIfExists(draft);
+        var _ = PrivateFiles.close(Files.createFile(draft));
         sync(Files.write(draft, contents));
+        inheritOwner(draft, directory.resolve(name));
         return draft;
+    }
+
+    /// Root often exports for an Alertmanager that runs as another user, and must read the file.
+    private void inheritOwner(Path draft, Path replaced) {
+        try {
+            Files.setOwner(draft, Files.getOwner(Files.exists(replaced) ? replaced : directory));
+        } catch (IOException | UnsupportedOperationException _) {
+            // Only root may give a file away. Any other user keeps it.
+        }
     }
 
     private void install(Path draft, String name) throws IOException {

@@ -4,6 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.durable.NewerFormatException;
+import tocsin.files.internal.PrivateFiles;
+import tocsin.server.files.DataPrivacy;
 import tocsin.server.member.environment.StartException;
 
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -29,7 +32,7 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
     /// @throws StartException if it cannot be written, is locked, or has data of a newer format
     public static DataDirectory open(Path folder) throws StartException {
         try {
-            Files.createDirectories(folder);
+            PrivateFiles.createFolder(folder);
             FileChannel lock =
                     FileChannel.open(
                             folder.resolve("lock"),
@@ -41,6 +44,7 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
             }
             try {
                 DataFormat.checkAndMark(folder);
+                DataPrivacy.protect(folder);
                 return new DataDirectory(folder, lock, name(folder.resolve(NAME_FILE)));
             } catch (IOException | StartException e) {
                 lock.close();
@@ -51,6 +55,11 @@ public record DataDirectory(Path folder, FileChannel lock, String name) implemen
         } catch (IOException e) {
             throw new StartException("cannot use the data directory " + folder + ": " + e, e);
         }
+    }
+
+    /// When a member first used the directory, or a copy of it.
+    public static Instant firstUse(Path folder) throws IOException {
+        return Files.getLastModifiedTime(folder.resolve(NAME_FILE)).toInstant();
     }
 
     /// Stores the advertised address.

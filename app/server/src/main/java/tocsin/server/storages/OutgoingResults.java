@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.config.Storages;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
+import tocsin.files.internal.PrivateFiles;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.LoopThread;
@@ -258,6 +259,7 @@ final class OutgoingResults {
         Shared with = shared();
         Path own = folder.resolve(settings.name());
         try {
+            PrivateFiles.createFolder(folder);
             return lifecycle.opened(
                     "remote write to " + settings.name(),
                     RemoteWriteSink.start(

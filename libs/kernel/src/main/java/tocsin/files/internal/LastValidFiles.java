@@ -43,8 +43,9 @@ public record LastValidFiles(Path folder) {
             return;
         }
         try {
+            PrivateFiles.createFolder(folder);
             // Only its owner can read a temporary file, and the text can hold secrets.
-            Path draft = Files.createTempFile(Files.createDirectories(folder), "draft", "");
+            Path draft = Files.createTempFile(folder, "draft", "");
             try {
                 Files.writeString(draft, text);
                 Files.move(draft, copy(name), StandardCopyOption.ATOMIC_MOVE);

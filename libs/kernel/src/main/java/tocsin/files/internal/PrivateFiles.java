@@ -22,6 +22,13 @@ public final class PrivateFiles {
     private static final Set<PosixFilePermission> FILE =
             PosixFilePermissions.fromString("rw-------");
 
+    private static final int ALL_BITS = 07777;
+    private static final int SET_GROUP = 02000;
+    private static final int GROUP = 070;
+    private static final int GROUP_WRITE = 020;
+    private static final int OTHERS = 07;
+    private static final int OTHERS_WRITE = 02;
+
     private PrivateFiles() {}
 
     /// Creates a folder that only its owner can read, or corrects it and its files. A failure is
@@ -37,6 +44,50 @@ public final class PrivateFiles {
                     .addKeyValue("err", e)
                     .log("Restricting a folder with secrets to its owner failed");
         }
+    }
+
+    /// Creates a folder that other users cannot read. One that exists stays as it is.
+    public static void createFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            close(Files.createDirectories(folder));
+        }
+    }
+
+    /// Takes away the access of other users to a file, or to a folder and so to all in it. The
+    /// group keeps its access if it may write or is inherited, as on a volume with `fsGroup`.
+    ///
+    /// @return false if that failed, as for another user's file or on a volume with fixed modes
+    public static boolean close(Path path) {
+        try {
+            int mode = mode(path);
+            boolean isShared =
+                    (mode & SET_GROUP) != 0
+                            || ((mode & GROUP_WRITE) != 0 && (mode & OTHERS_WRITE) == 0);
+            int closed = mode & ~(isShared ? OTHERS : GROUP | OTHERS);
+            if (closed != mode) {
+                Files.setAttribute(path, "unix:mode", closed);
+            }
+            return isClosed(path);
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.atDebug()
+                    .addKeyValue("path", path)
+                    .addKeyValue("err", e)
+                    .log("Restricting access failed");
+            return false;
+        }
+    }
+
+    /// Whether users outside the owner and the group have no access.
+    public static boolean isClosed(Path path) throws IOException {
+        try {
+            return (mode(path) & OTHERS) == 0;
+        } catch (UnsupportedOperationException _) {
+            return true; // the file system has no modes
+        }
+    }
+
+    private static int mode(Path path) throws IOException {
+        return (int) Files.getAttribute(path, "unix:mode") & ALL_BITS;
     }
 
     /// Creates or empties a file for writing. A new one is private if its folder is.
