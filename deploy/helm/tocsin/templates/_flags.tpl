@@ -3,7 +3,7 @@
 {{- $extra := include "tocsin.extraFlags" . | fromJson }}
 {{- $args := list }}
 {{- range include "tocsin.ownArgs" . | fromYamlArray }}
-  {{- $name := splitList "=" . | first | trimPrefix "--" }}
+  {{- $name := splitList "=" . | first | trimPrefix "--" | trimPrefix "no-" }}
   {{- if or (not (hasKey $extra $name)) (include "tocsin.isRepeatable" $name) }}{{ $args = append $args . }}{{ end }}
 {{- end }}
 {{- concat $args (.Values.extraArgs | default list) | toYaml }}
@@ -62,8 +62,8 @@
 - --kubernetes.directory=/run/kubernetes-routes
 {{- end }}
 - --config.auto-reload-interval={{ .Values.reloadInterval }}
-{{- if not (or (eq (toString $accepted.keepLastValidConfig) "false") (include "tocsin.imageBefore050" .)) }}
-- --config.keep-last-valid
+{{- if not (include "tocsin.imageBefore050" .) }}
+- --{{ if eq (toString $accepted.keepLastValidConfig) "false" }}no-{{ end }}config.keep-last-valid
 {{- end }}
 - --storage.path=/data
 {{- range include "tocsin.retentionArgs" . | fromJsonArray }}

@@ -15,13 +15,13 @@ import java.util.function.BooleanSupplier;
 
 /// The problems that only the process around a member knows.
 ///
-/// @param keepsLastValid whether `TocsinConfigInvalid` reports a refused reload
+/// @param hasOwnAlert whether `TocsinConfigInvalid` reports a refused reload
 public record ProcessProblems(
         ConfigReader reader,
         RuleShadow shadowRules,
         List<LoopThread> loops,
         BooleanSupplier teamsAreOpen,
-        boolean keepsLastValid)
+        boolean hasOwnAlert)
         implements Detector {
     @Override
     public List<Problem> find(Instant now) {
@@ -31,7 +31,7 @@ public record ProcessProblems(
                     new Problem(
                             ProblemKind.RELOAD_FAILED,
                             Labels.EMPTY,
-                            keepsLastValid ? Problem.State.QUIET : Problem.State.FIRING,
+                            hasOwnAlert ? Problem.State.QUIET : Problem.State.FIRING,
                             "Configuration reload failed",
                             "The log has the errors. Correct the files, and reload."));
         }

@@ -65,7 +65,8 @@ public final class CommandLineReader {
             if (flags.version) {
                 return new Request.Print(Version.text("tocsin"));
             }
-            return new Request.Serve(flags.options(texts(line), overridden(parsed)));
+            return new Request.Serve(
+                    flags.options(texts(line), overridden(parsed), parsed::hasMatchedOption));
         } catch (ParameterException e) {
             return new Request.Refuse(error(reason(e)));
         } catch (IllegalArgumentException e) {

@@ -8,6 +8,7 @@ import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.storage.ha.HaSettings;
+import tocsin.storage.local.RetentionLimits;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import java.util.SequencedMap;
 /// @param tocsinConfig `tocsin.yml`, if given
 /// @param tocsinConfigOptional whether that file may be missing
 /// @param reloadInterval how often to check the files for changes; zero for never
-/// @param keepLastValid whether to start from a saved copy if the files are invalid
+/// @param lastValid whether to start from a saved copy if the files are invalid
 /// @param rules rule file globs, in addition to those in `tocsin.yml`
 /// @param prometheusUrls equivalent servers with the samples behind posted alerts
 /// @param kubernetes the directories with converted Kubernetes objects
@@ -36,7 +37,7 @@ public record Options(
         Optional<Path> tocsinConfig,
         boolean tocsinConfigOptional,
         Duration reloadInterval,
-        boolean keepLastValid,
+        LastValid lastValid,
         List<String> rules,
         List<URI> prometheusUrls,
         List<Path> kubernetes,
@@ -61,6 +62,20 @@ public record Options(
             Optional<Duration> gracePeriod,
             Optional<Duration> resendDelay) {}
 
+    /// Whether the last valid files start a member, and how invalid ones are reported.
+    public enum LastValid {
+        OFF,
+        /// Invalid files are reported like a refused reload.
+        KEPT,
+        /// They raise `TocsinConfigInvalid`, which the routes of the flag's users may match.
+        KEPT_WITH_CRITICAL_ALERT
+    }
+
+    /// Whether `TocsinConfigInvalid` reports invalid files.
+    public boolean alertsOnInvalidFiles() {
+        return lastValid == LastValid.KEPT_WITH_CRITICAL_ALERT;
+    }
+
     /// Storage settings.
     ///
     /// @param retention applies to expired silences and the notification log
@@ -78,10 +93,9 @@ public record Options(
 
     /// Settings of the embedded store.
     ///
-    /// @param bytes the retention size; 0 for no limit
     /// @param lateWindow the out-of-order window
     /// @param exemplars the number kept in memory
-    public record Samples(Duration retention, long bytes, Duration lateWindow, int exemplars) {}
+    public record Samples(RetentionLimits retention, Duration lateWindow, int exemplars) {}
 
     /// Sample replication and HA deduplication.
     ///

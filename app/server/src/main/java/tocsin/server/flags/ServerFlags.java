@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The flags of the server: Alertmanager's, unchanged, and Tocsin's own. Filled in by picocli, then
@@ -73,10 +74,13 @@ public class ServerFlags {
     @Option(
             names = "--config.keep-last-valid",
             negatable = true,
+            defaultValue = "true",
+            fallbackValue = "true",
             description =
-                    "Copy valid configuration files to the data directory. While they are invalid,"
-                            + " start with that copy and raise an alert.")
-    boolean keepLastValid;
+                    "Start from a copy of the last valid configuration files while they are"
+                            + " invalid. If the flag is given, invalid files raise a critical alert"
+                            + " at once.")
+    boolean keepLastValid = true;
 
     @Option(
             names = "--log.level",
@@ -177,12 +181,23 @@ public class ServerFlags {
             description = "Show this help.")
     boolean help;
 
+    private Options.LastValid lastValid(boolean isGiven) {
+        if (!keepLastValid) {
+            return Options.LastValid.OFF;
+        }
+        return isGiven ? Options.LastValid.KEPT_WITH_CRITICAL_ALERT : Options.LastValid.KEPT;
+    }
+
     /// Validates the flags.
     ///
     /// @param texts their values as text, for display
     /// @param overridden warnings about repeated flags
+    /// @param isGiven whether the command line has a flag
     /// @throws IllegalArgumentException if a value is invalid
-    Options options(SequencedMap<String, String> texts, List<String> overridden) {
+    Options options(
+            SequencedMap<String, String> texts,
+            List<String> overridden,
+            Predicate<String> isGiven) {
         if (configFile.isEmpty()) {
             throw new IllegalArgumentException("tocsin: Options.ConfigFile is required");
         }
@@ -194,12 +209,12 @@ public class ServerFlags {
                 path(tocsinConfig),
                 tocsinConfigOptional,
                 reloadInterval,
-                keepLastValid,
+                lastValid(isGiven.test("--config.keep-last-valid")),
                 List.copyOf(rules),
                 prometheusUrls.stream().map(ServerUrls::prometheus).toList(),
                 kubernetes.stream().map(Path::of).toList(),
                 alerting.alerting(),
-                storage.storage(),
+                storage.storage(isGiven),
                 replication.options(),
                 web.options(),
                 cluster.options(),

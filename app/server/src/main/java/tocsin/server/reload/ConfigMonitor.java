@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/// Lists the errors and warnings of flags and files as problems. With `--config.keep-last-valid`,
-/// errors raise an alert, and it saves the web configuration that is in force.
+/// Lists the errors and warnings of flags and files as problems. It also saves the web
+/// configuration that is in force.
 public final class ConfigMonitor implements Detector {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigMonitor.class);
 
@@ -64,7 +64,11 @@ public final class ConfigMonitor implements Detector {
         WebSecurity.Status web = security.status();
         save(web);
         var found = new ArrayList<Problem>();
-        invalid.check(now, reloader.errors().or(web::errors).filter(_ -> options.keepLastValid()))
+        invalid.check(
+                        now,
+                        reloader.errors()
+                                .or(web::errors)
+                                .filter(_ -> options.alertsOnInvalidFiles()))
                 .ifPresent(found::add);
         web.errors()
                 .ifPresent(errors ->
@@ -72,13 +76,13 @@ public final class ConfigMonitor implements Detector {
                                 new Problem(
                                         ProblemKind.RELOAD_FAILED,
                                         Labels.EMPTY,
-                                        options.keepLastValid()
+                                        options.alertsOnInvalidFiles()
                                                 ? Problem.State.QUIET
                                                 : Problem.State.FIRING,
                                         "The web configuration is invalid",
-                                        "Correct "
+                                        "The last valid one is in force. Correct "
                                                 + LoadRecorder.errors(errors, Set.of())
-                                                + " before the next restart.")));
+                                                + ".")));
         var listed = new HashMap<Optional<Scope>, Integer>();
         for (Verdict.Warning warning :
                 Stream.concat(
@@ -110,7 +114,9 @@ public final class ConfigMonitor implements Detector {
         if (web.inForce().isEmpty() && !web.errors().equals(lastErrors)) {
             LOG.atError()
                     .addKeyValue("err", web.errors().orElse(""))
-                    .log("A start would fail with this web configuration");
+                    .log(
+                            "Only the last valid copy could start a member with this web"
+                                    + " configuration");
         }
         lastErrors = web.errors();
         if (!web.inForce().equals(lastSaved)) {

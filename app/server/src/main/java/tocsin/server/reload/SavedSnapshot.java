@@ -36,7 +36,7 @@ public final class SavedSnapshot {
 
     private SavedSnapshot(Options options, String name, boolean isUsed) {
         this.file = options.storage().path().resolve("last-valid-config").resolve(name);
-        this.enabled = isUsed && options.keepLastValid();
+        this.enabled = isUsed && options.lastValid() != Options.LastValid.OFF;
     }
 
     /// The copy of all files that a reload reads.

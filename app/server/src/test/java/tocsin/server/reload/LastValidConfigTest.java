@@ -28,6 +28,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 @Tag("long")
 class LastValidConfigTest {
     private static final String KEEP = "--config.keep-last-valid";
+    private static final String OFF = "--no-config.keep-last-valid";
+    private static final String DEFAULT = "--log.level=info";
     private static final String MISSPELT = "{route: {receiver: hunter2}, receivers: [{name: a}]}";
 
     @TempDir Path root;
@@ -90,9 +92,32 @@ class LastValidConfigTest {
         assertThat(api.get("/metrics")).doesNotContain("kind=\"reload_failed\",state=\"pending\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"alertmanager.yml", "web.yml"})
+    void byDefaultAStartFromTheCopyIsReportedLikeARefusedReload(String file) throws Exception {
+        site.stop(start(DEFAULT));
+        write(file, "hunter2: {}");
+
+        Endpoint api = start(DEFAULT);
+        api.fire("Down/1");
+
+        eventually(() ->
+                assertThat(api.get("/metrics"))
+                        .contains("kind=\"reload_failed\",state=\"pending\""));
+        eventually(() -> assertThat(site.pages()).containsExactly("Down firing"));
+        assertThat(api.get("/api/v2/alerts")).doesNotContain("Tocsin");
+    }
+
     @Test
-    void withoutTheCopyARefusedReloadWillRaiseAnAlarmOfItsOwn() throws Exception {
-        Endpoint api = start("--log.level=info");
+    void aFirstStartWithInvalidFilesFails() throws Exception {
+        write("alertmanager.yml", MISSPELT);
+
+        assertThatThrownBy(() -> start(DEFAULT)).hasMessageContaining("hunter2");
+    }
+
+    @Test
+    void byDefaultARefusedReloadWillRaiseAnAlarmOfItsOwn() throws Exception {
+        Endpoint api = start(DEFAULT);
         write("alertmanager.yml", MISSPELT);
         assertThatThrownBy(() -> api.send("POST", "/-/reload", "")).hasMessageContaining("500");
 
@@ -152,15 +177,15 @@ class LastValidConfigTest {
     }
 
     @Test
-    void withoutTheFlagOrAUsableCopyAMistakeEndsTheStart() throws Exception {
+    void withoutAUsableCopyAMistakeEndsTheStart() throws Exception {
         site.stop(start(KEEP));
         write("alertmanager.yml", MISSPELT);
-        assertThatThrownBy(() -> start("--log.level=info")).hasMessageContaining("hunter2");
+        assertThatThrownBy(() -> start(OFF)).hasMessageContaining("hunter2");
         write("data/last-valid-config/files.json", "{}");
         assertThatThrownBy(() -> start(KEEP)).hasMessageContaining("hunter2");
 
         site.configure("");
-        site.stop(start("--log.level=info"));
+        site.stop(start(OFF));
         assertThat(root.resolve("data/last-valid-config")).isEmptyDirectory();
     }
 
