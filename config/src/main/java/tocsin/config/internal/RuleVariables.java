@@ -229,6 +229,7 @@ public final class RuleVariables {
     public static Optional<String> unexpanded(List<RuleGroupSpec> groups) {
         return groups.stream()
                 .flatMap(group -> group.rules().stream())
+                .filter(rule -> rule.failure().isEmpty())
                 .flatMap(rule ->
                         VARIABLE.matcher(rule.expression())
                                 .results()
