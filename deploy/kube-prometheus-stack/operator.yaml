@@ -16,6 +16,5 @@ alertmanager:
       # This folder has the other keys of the routes' Secret. The Operator reloads when they change.
       - {name: tocsin.config, value: /etc/alertmanager/config/tocsin.yml}
       - {name: tocsin.config.optional}
-      - {name: config.keep-last-valid}
       # Messages and the console draw graphs from the stack's Prometheus.
       - {name: prometheus.url, value: "http://kube-prometheus-stack-prometheus:9090"}

@@ -152,8 +152,8 @@ backup:
   enabled: false
   schedule: "17 3 * * *"
   keep: 7                 # the volume needs room for one more
-  samples: false
-  size: 10Gi
+  samples: null           # default: only the newest archive has them; true for all archives, false for none
+  size: 10Gi              # needs room for twice the samples of a member
   className: ""
   existingClaim: ""       # instead of the chart's claim
   httpConfigSecret: ""    # with TLS or authentication: a Secret with http.yml, as for --http.config.file, and its files

@@ -23,6 +23,7 @@ import tocsin.server.environment.Networks;
 import tocsin.server.environment.ProcessEnvironment;
 import tocsin.server.environment.ProcessOutputs;
 import tocsin.server.environment.Telemetry;
+import tocsin.server.files.DataPrivacy;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
 import tocsin.server.flags.SettingsFromFlags;
@@ -262,13 +263,14 @@ public final class Assembly {
                                 options.isOpenToOthers()
                                         && config.scopes().enabled()
                                         && !security.requiresAuthentication(),
-                        options.keepLastValid());
+                        options.alertsOnInvalidFiles());
         member.start(
                 served,
                 shadowRules::rulesLoaded,
                 List.of(configMonitor, problems, otherSites, environment.shutOutPeers()),
                 variables::awaitCompared);
         reloader.started(files);
+        DataPrivacy.protect(home.folder());
         if (isFromCopy) {
             // Metrics, the status page and explanations then report the current files' errors.
             reloader.reloadOrLog();

@@ -144,6 +144,8 @@ class ChartOperationsTest {
             throws IOException {
         assertThat(member(render(values)).getArgs().contains("--config.keep-last-valid"))
                 .isEqualTo(keeps);
+        assertThat(member(render(values)).getArgs().contains("--no-config.keep-last-valid"))
+                .isEqualTo(values.endsWith("false"));
     }
 
     @Test
@@ -158,6 +160,17 @@ class ChartOperationsTest {
                 .containsExactly(new HTTPHeader("X-Tocsin-Probe", "started"));
         assertThat(member.getStartupProbe().getHttpGet().getHttpHeaders()).isEmpty();
         assertThat(member.getLivenessProbe().getHttpGet().getHttpHeaders()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"null, ''", "true, --samples", "false, --samples=false"})
+    void aBackupHasTheSamplesUnlessTheValueSaysNo(String value, String flag) throws IOException {
+        var objects = render("backup: {enabled: true, samples: " + value + "}");
+        JsonNode pod = ofKind(objects, "CronJob").getFirst().at("/spec/jobTemplate/spec/template");
+
+        assertThat(pod.at("/spec/containers/0/args").valueStream().map(JsonNode::asText))
+                .filteredOn(argument -> argument.contains("samples"))
+                .isEqualTo(flag.isEmpty() ? List.of() : List.of(flag));
     }
 
     @Test

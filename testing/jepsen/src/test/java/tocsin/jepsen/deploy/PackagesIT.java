@@ -95,6 +95,9 @@ class PackagesIT {
                 .contains("uses port 9093", "systemctl disable --now alertmanager");
         assertThat(upgraded("cat /etc/default/tocsin")).isEqualTo("ARGS=\"--storage.path=/old\"");
 
+        String modes = "stat -c '%a %U:%G' /etc/tocsin/*.yml | sort -u";
+        assertThat(upgraded(modes)).isEqualTo("640 root:tocsin");
+
         String configure = "; /var/lib/dpkg/info/tocsin.postinst configure 0.6.0";
         assertThat(
                         upgraded(
@@ -112,6 +115,7 @@ class PackagesIT {
         assertThat(upgraded("true" + configure)).isEmpty();
 
         upgraded("dpkg --purge tocsin; test ! -e /etc/default/tocsin; dpkg -i ../*.deb");
+        assertThat(upgraded(modes)).isEqualTo("640 root:tocsin");
         assertThat(upgraded(". /etc/default/tocsin; echo $ARGS"))
                 .contains("--storage.path=/var/lib/tocsin ")
                 .doesNotContain("--web.cors.origin");

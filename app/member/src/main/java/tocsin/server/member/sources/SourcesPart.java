@@ -84,7 +84,7 @@ public final class SourcesPart {
                         store,
                         alerts,
                         with.absences(),
-                        settings.store().retention(),
+                        settings.store().retention().shortestTime(),
                         settings.query().promql().syntax());
         problems = new SourceProblems(store);
         with.store().sources().judgeBy(monitor::liveness);
