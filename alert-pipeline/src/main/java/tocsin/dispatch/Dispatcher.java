@@ -40,13 +40,15 @@ import java.util.function.Predicate;
 /// Confined to the pipeline's loop.
 ///
 /// Every member forms every group. Timers are replicated, so that members flush at the same
-/// instants, also after a restart. Nothing is flushed before [#open].
+/// instants, also after a restart. Nothing is flushed before [#open]. [MutedGroups] shortens a
+/// timer when a mute ends.
 public final class Dispatcher implements AlertStore.Listener {
     private final Parts parts;
     private final DispatchMetrics metrics;
     private final GroupIndex groups = new GroupIndex();
     private final GroupingRecorder joined;
     private final FlushQueue flushes;
+    private final MutedGroups muted;
     private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
     private Predicate<Flush> admitted = _ -> true;
     private Function<Alert, Optional<Instant>> heldEnd = _ -> Optional.empty();
@@ -78,6 +80,7 @@ public final class Dispatcher implements AlertStore.Listener {
             Peers peers,
             Recorder recorder,
             Told told,
+            Mutes mutes,
             int maxGroups) {}
 
     /// Looks up in the notification log whether an alert still needs a resolved notification.
@@ -94,6 +97,9 @@ public final class Dispatcher implements AlertStore.Listener {
         this.metrics = new DispatchMetrics(registry, groups::size);
         this.joined = new GroupingRecorder(parts.loop(), parts.recorder());
         this.flushes = new FlushQueue(parts.loop(), this::flushMatched);
+        this.muted =
+                new MutedGroups(
+                        parts.loop(), parts.mutes(), parts.notifications(), this::flushAfterMute);
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
@@ -130,6 +136,7 @@ public final class Dispatcher implements AlertStore.Listener {
         for (Group group : groups.values()) {
             group.state(group.state().notBefore(parts.loop().now()));
             arm(group);
+            muted.recover(group);
         }
         missed.forEach(id -> {
             Group group = groups.get(id);
@@ -169,6 +176,7 @@ public final class Dispatcher implements AlertStore.Listener {
         before.forEach((id, group) -> {
             if (groups.get(id) == null || group.isEmpty()) {
                 group.arm(null);
+                muted.forget(group);
                 groups.remove(id);
                 parts.notifications().forget(group.key(), id.receiver());
             }
@@ -392,6 +400,30 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
+    /// Moves a group's timer forward. Peers adopt the earlier time, and `group_interval` counts
+    /// from it.
+    private void flushAfterMute(Group group, Instant at) {
+        GroupState state = group.state();
+        group.flushAfterMute(at);
+        if (at.isBefore(state.nextFlush())) {
+            group.state(new GroupState(state.version(), at, state.ended()));
+            parts.states().put(group.id(), group.state());
+            arm(group);
+        }
+    }
+
+    /// When an alert that its group's last flush left out will be flushed, if it stays unmuted.
+    public Optional<Instant> flushAfterMute(Route route, Alert alert) {
+        Labels labels = parts.notifications().groupLabels(route, alert);
+        return Optional.ofNullable(groups.get(GroupKey.of(route, labels)))
+                .flatMap(group -> muted.expectedFlush(group, alert));
+    }
+
+    /// Whether the last flush of a group with this key was for the end of a mute.
+    public boolean followsMute(String groupKey) {
+        return groups.withKey(groupKey).stream().anyMatch(Group::followsMute);
+    }
+
     /// Starts the local timer for the group's next flush, in place of any earlier one.
     private void arm(Group group) {
         if (open) {
@@ -420,7 +452,8 @@ public final class Dispatcher implements AlertStore.Listener {
         group.state(state);
         arm(group);
         if (newer && open && nominal.isBefore(state.nextFlush())) {
-            flush(group, nominal);
+            // This member may have missed that the timer was moved forward.
+            flush(group, Instants.unlessFromFuture(nominal, parts.loop().now()));
         } else if (newer && !open) {
             missed.add(id);
         } else if (newer) {
@@ -497,7 +530,8 @@ public final class Dispatcher implements AlertStore.Listener {
             recordExpiry(group, alert);
             expiryListeners.forEach(each -> each.accept(alert));
         }
-
+        group.flushed(nominal);
+        muted.flushed(group, flush);
         parts.notifications().tell(flush, outcome -> flushed(group, alerts, now, outcome));
     }
 
@@ -531,6 +565,7 @@ public final class Dispatcher implements AlertStore.Listener {
 
     private void end(Group group) {
         group.arm(null);
+        muted.forget(group);
         groups.remove(group.id());
         parts.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();

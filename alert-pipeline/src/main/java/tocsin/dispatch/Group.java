@@ -39,6 +39,11 @@ final class Group {
     private GroupState state;
     private @Nullable Timer timer;
 
+    /// The time of the last flush that was scheduled for the end of a mute.
+    private @Nullable Instant flushAfterMute;
+
+    private boolean followsMute;
+
     /// Creates an empty group.
     ///
     /// @param isNew whether no member has flushed it yet
@@ -122,11 +127,28 @@ final class Group {
         state = newState;
     }
 
+    boolean isBeforeFirstFlush() {
+        return state.version() == versionBeforeFirstFlush;
+    }
+
+    void flushAfterMute(Instant at) {
+        flushAfterMute = at;
+    }
+
+    /// Notes the scheduled time of a flush.
+    void flushed(Instant nominal) {
+        followsMute = nominal.equals(flushAfterMute);
+    }
+
+    /// Whether the last flush was for the end of a mute.
+    boolean followsMute() {
+        return followsMute;
+    }
+
     /// Moves the next flush forward if a reload shortened the intervals, and returns whether it
     /// did.
     boolean shortenTimer(Instant now) {
-        boolean isFirst = state.version() == versionBeforeFirstFlush;
-        Instant latest = now.plus(isFirst ? route.groupWait() : route.groupInterval());
+        Instant latest = now.plus(isBeforeFirstFlush() ? route.groupWait() : route.groupInterval());
         if (!state.nextFlush().isAfter(latest)) {
             return false;
         }

@@ -2,6 +2,7 @@ package tocsin.inhibit;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.AlarmMutes;
 
 import java.util.List;
@@ -23,6 +24,8 @@ public record InhibitRule(
         List<Matcher> target,
         List<String> equal,
         Optional<Matcher> ownTeamOnly) {
+    private static final List<String> CAUSES = List.of(Labels.ALERT_NAME, "severity");
+
     /// Copies the lists.
     public InhibitRule {
         source = List.copyOf(source);
@@ -52,6 +55,33 @@ public record InhibitRule(
         }
         Matcher teams = ownTeamOnly.get();
         return from.get(teams.name()).equals(to.get(teams.name())) || !teams.matches(from);
+    }
+
+    /// Whether this rule lets one alert inhibit another.
+    public boolean inhibits(Labels from, Labels to) {
+        return isSource(from)
+                && isTarget(to)
+                && !(isTarget(from) && isSource(to))
+                && common(from).equals(common(to))
+                && reaches(from, to);
+    }
+
+    /// Whether the rule names no cause, and so only hides its targets, as kube-prometheus does with
+    /// `InfoInhibitor`. Such a rule closes no [Cycle], and its targets are never chosen. A matcher
+    /// on both sides only confines it, as to a namespace.
+    public boolean hides() {
+        return equal.isEmpty()
+                && target.containsAll(source)
+                && source.stream().map(Matcher::name).noneMatch(CAUSES::contains);
+    }
+
+    /// Returns a value that is equal for targets that have the same sources under this rule.
+    public Object kindOf(Labels target) {
+        if (AlarmLabels.isAlarm(target)) {
+            return target;
+        }
+        String team = ownTeamOnly.map(teams -> target.get(teams.name())).orElse("");
+        return List.of(isSource(target), common(target), team);
     }
 
     /// Whether the labels satisfy the source matchers.

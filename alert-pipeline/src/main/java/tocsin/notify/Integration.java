@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import tocsin.nflog.LogKey;
+import tocsin.notify.plan.MuteAction;
 import tocsin.receipt.internal.FollowUp;
 
 import java.util.Optional;
@@ -17,8 +18,27 @@ public record Integration(
         int index,
         boolean sendResolved,
         boolean closesIncidents,
+        MuteAction muteAction,
         int settings,
         Notifier notifier) {
+    /// An integration with the default mute action.
+    public Integration(
+            String name,
+            int index,
+            boolean sendResolved,
+            boolean closesIncidents,
+            int settings,
+            Notifier notifier) {
+        this(
+                name,
+                index,
+                sendResolved,
+                closesIncidents,
+                MuteAction.SEND_RESOLVED_WHEN_MUTED,
+                settings,
+                notifier);
+    }
+
     /// An integration that does not open incidents.
     public Integration(String name, int index, boolean sendResolved, Notifier notifier) {
         this(name, index, sendResolved, false, 0, notifier);
@@ -31,22 +51,30 @@ public record Integration(
 
     /// Whether it gets the resolution of a notified alert that has been muted since.
     public boolean resolvesWhenMuted() {
-        return closesIncidents || (sendResolved && notifier.resolvesWhenMuted());
+        return effectiveMuteAction() != MuteAction.IGNORE;
+    }
+
+    /// The [#muteAction] needs `send_resolved`, and leaves no incident open.
+    public MuteAction effectiveMuteAction() {
+        MuteAction action = sendResolved ? muteAction : MuteAction.IGNORE;
+        return closesIncidents && action == MuteAction.IGNORE
+                ? MuteAction.SEND_RESOLVED_WHEN_MUTED
+                : action;
+    }
+
+    /// A copy with another notifier.
+    public Integration with(Notifier other) {
+        return new Integration(
+                name, index, sendResolved, closesIncidents, muteAction, settings, other);
     }
 
     /// A copy that gets the same notifications, and passes them to a substitute that has one
     /// target.
     public Integration sendingTo(Notifier substitute) {
-        return new Integration(
-                name,
-                index,
-                sendResolved,
-                closesIncidents,
-                settings,
-                new Substitute(substitute, notifier.resolvesWhenMuted()));
+        return with(new Substitute(substitute));
     }
 
-    private record Substitute(Notifier to, boolean resolvesWhenMuted) implements Notifier {
+    private record Substitute(Notifier to) implements Notifier {
         @Override
         public Delivery send(Notification notification) throws InterruptedException {
             return to.send(notification);

@@ -672,6 +672,35 @@ public final class Notifications {
                 .anyMatch(target -> store.isOpen(target.key(), alert));
     }
 
+    /// Returns what a flush at this time would do for each firing alert of a group. Use it within
+    /// one task.
+    public Function<Alert, AlertProgress> progress(String group, Route route, Instant flush) {
+        var notified = new ArrayList<Set<Fingerprint>>();
+        boolean repeats = false;
+        for (DeliveryTarget target : targets.primaries(group, route.receiver())) {
+            Optional<LogEntry> last = store.log().last(target.key());
+            notified.add(last.map(LogEntry::notified).orElse(Set.of()));
+            repeats |=
+                    last.isPresent()
+                            && last.get().at().plus(route.repeatInterval()).isBefore(flush);
+        }
+        boolean isRepeatDue = repeats;
+        Escalations steps = store.escalations();
+        boolean escalates = steps.escalates(route.receiver());
+        var incident = new IncidentKey(group, route.receiver());
+        return alert -> {
+            Fingerprint id = alert.fingerprint();
+            if (escalates && steps.start(incident, id).isEmpty()) {
+                return AlertProgress.STOPPED;
+            }
+            if (notified.stream().anyMatch(each -> !each.contains(id))
+                    || (isRepeatDue && steps.acks().of(alert).isEmpty())) {
+                return AlertProgress.UNSENT;
+            }
+            return escalates ? AlertProgress.ESCALATING : AlertProgress.SENT;
+        };
+    }
+
     /// The notification log.
     public NotificationLog log() {
         return store.log();

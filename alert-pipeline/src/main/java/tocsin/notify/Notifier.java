@@ -26,12 +26,6 @@ public interface Notifier {
         return false;
     }
 
-    /// Whether the integration gets the resolution of a notified alert that has been muted since.
-    /// An integration that closes incidents always does.
-    default boolean resolvesWhenMuted() {
-        return false;
-    }
-
     /// Whether the notifier only records notifications, as in shadow mode. Its results then say
     /// nothing about a receiver.
     default boolean recordsOnly() {

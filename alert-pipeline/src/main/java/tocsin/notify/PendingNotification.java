@@ -181,7 +181,7 @@ final class PendingNotification {
         Plan plan =
                 Planner.plan(
                         input,
-                        integration.resolvesWhenMuted(),
+                        integration.effectiveMuteAction(),
                         selection ->
                                 entry.filter(found ->
                                                 found.silences(

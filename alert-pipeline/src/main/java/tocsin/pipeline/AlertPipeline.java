@@ -23,6 +23,8 @@ import tocsin.incident.Escalations;
 import tocsin.incident.IncidentSchema;
 import tocsin.incident.internal.Outages;
 import tocsin.incident.internal.UptimeSchema;
+import tocsin.inhibit.ChoiceSchema;
+import tocsin.inhibit.CycleChoices;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
@@ -111,6 +113,8 @@ public final class AlertPipeline {
     private final Notifications notifications;
     private final DeliveryControl delivery;
     private final Dispatcher dispatcher;
+    private final CycleChoices choices;
+    private final CurrentMutes mutes;
     private final LateAlerts late;
     private final IsolationHold isolation;
     private final OutageRecovery recovery;
@@ -190,6 +194,10 @@ public final class AlertPipeline {
                         recorder,
                         registry);
         delivery.follow(replies(), this::isSilenced);
+        this.choices =
+                new CycleChoices(parts.replication().open(new ChoiceSchema(), loop), loop::now);
+        this.mutes =
+                new CurrentMutes(loop::now, this::current, silences, notifications, this::reach);
         this.late =
                 new LateAlerts(
                         loop,
@@ -217,7 +225,14 @@ public final class AlertPipeline {
         this.dispatcher = openDispatcher(parts, settings, registry);
         late.connect(
                 new LateAlerts.Parts(
-                        duty, alerts, silences, dispatcher, notifications, entries, recorder),
+                        duty,
+                        alerts,
+                        silences,
+                        choices,
+                        dispatcher,
+                        notifications,
+                        entries,
+                        recorder),
                 new LateHost());
         this.recovery =
                 new OutageRecovery(
@@ -231,7 +246,7 @@ public final class AlertPipeline {
                                 this::config));
         dispatcher.flushOnlyIf(this::admit);
         dispatcher.findHoldsWith(late::heldEnd);
-        dispatcher.beforeFlush(this::cacheMuting);
+        dispatcher.beforeFlush(this::prepareMuting);
         notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
         notifications.revive(this::revive);
         notifications.holdResolutions(isolation::resolutionWaitsUntil);
@@ -353,6 +368,7 @@ public final class AlertPipeline {
                         duty,
                         recorder,
                         notifications::isOwed,
+                        mutes,
                         settings.maxGroups()),
                 config.route(),
                 registry);
@@ -399,12 +415,12 @@ public final class AlertPipeline {
         return inhibitor.isSource(alert);
     }
 
-    /// Looks up what inhibits or silences an alert, only to fill the caches that its flush will
-    /// read.
-    private void cacheMuting(Alert alert) {
-        if (inhibitor.muting(alert.labels(), loop.now()).isEmpty()) {
-            silences.muting(alert.labels(), loop.now());
-        }
+    /// Records the choice of an alert's cycle, and fills the caches that its flush will read.
+    private void prepareMuting(Alert alert) {
+        inhibitor
+                .cycle(alert.labels(), loop.now())
+                .ifPresent(cycle -> choices.keep(cycle.chosen(), mutes::prospect));
+        var _ = mutes.isSuppressed(alert);
     }
 
     private Views.Current current() {
@@ -490,7 +506,11 @@ public final class AlertPipeline {
     }
 
     private Inhibitor inhibitor(PipelineConfig from) {
-        var made = new Inhibitor(from.inhibitRules(), late::isHeld);
+        var made =
+                new Inhibitor(
+                        from.inhibitRules(),
+                        late::isHeld,
+                        cycle -> choices.choose(cycle, mutes::prospect));
         Instant now = loop.now();
         alerts.forEach(alert -> made.observe(late.asSource(alert), now));
         late.waiting().forEach(alert -> observeSource(made, alert));

@@ -12,6 +12,7 @@ import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentKey;
+import tocsin.inhibit.Cycle;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
@@ -363,6 +364,9 @@ final class Explainer {
                 // Other alerts of its group can still repeat an acknowledged one.
                 (group.muted().isEmpty() ? acknowledgement() : notRepeated(group))
                         .ifPresent(sends::remark);
+                if (cycle().filter(each -> each.exempts(alert.labels())).isPresent()) {
+                    sends.remark("it was chosen from alerts that inhibit each other");
+                }
             }
             statuses.add(status);
             explained.add(new Explanation.Ear(key.place(), last, status.text(), status.reason()));
@@ -553,6 +557,12 @@ final class Explainer {
                             + " --dispatch.start-delay");
         }
         Route route = group.route();
+        Optional<Instant> afterMute = sources.dispatcher().flushAfterMute(route, alert);
+        if (afterMute.isPresent()) {
+            return DeliveryStatus.waiting(
+                    Reason.GROUP_INTERVAL,
+                    "its group was muted, and will be flushed at " + time(afterMute.get()));
+        }
         Instant joined =
                 latest(key, event -> event.kind() == Event.Kind.GROUPED)
                         .map(Event::at)
@@ -675,10 +685,9 @@ final class Explainer {
         if (held.isPresent()) {
             return resolution("not sent: " + held.get().detail());
         }
+        String purpose = integration.closesIncidents() ? " to close the incident" : "";
         String despite =
-                group.muted().isEmpty()
-                        ? ""
-                        : " to close the incident, although " + group.muted().text();
+                group.muted().isEmpty() ? "" : purpose + ", although " + group.muted().text();
         return resolution(
                 group.nextFlush()
                         .map(at ->
@@ -693,8 +702,8 @@ final class Explainer {
                         .orElse("not sent: the alert was muted when its group was flushed"));
     }
 
-    /// The group's last notification does not list the alert. As in Alertmanager, an alert that was
-    /// muted then gets no resolved notification of its own.
+    /// The group's last notification does not list the alert. With `mute_action: ignore`, an alert
+    /// that was muted then gets no resolved notification of its own.
     private DeliveryStatus resolvedFromHistory(Membership group, LogKey key) {
         String outcome =
                 group.nextFlush()
@@ -753,6 +762,18 @@ final class Explainer {
                 .map(ack -> new SkipReason.Acknowledged(ack).text());
     }
 
+    private Optional<Cycle> cycle() {
+        return sources.current().inhibitor().cycle(alert.labels(), now);
+    }
+
+    private String describe(Cycle cycle) {
+        Labels chosen = cycle.chosen().labels();
+        boolean isVisible = scope.isEmpty() || scope.get().contains(chosen);
+        return "; they are in a cycle of inhibitions, from which "
+                + (isVisible ? DeliveryStatus.name(chosen) : Detail.FOREIGN_ALERT)
+                + " was chosen";
+    }
+
     /// The first cause, in the order of the mute stages.
     private Muted muted(Route route, String inactive) {
         List<Alert> inhibitors =
@@ -771,7 +792,8 @@ final class Explainer {
                     Reason.INHIBITED,
                     Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.labels())))
                             + " since "
-                            + time(Collections.max(List.of(source.startsAt(), alert.startsAt()))));
+                            + time(Collections.max(List.of(source.startsAt(), alert.startsAt())))
+                            + cycle().map(this::describe).orElse(""));
         }
         if (!inactive.isEmpty()) {
             boolean hasOtherRoutes =

@@ -259,6 +259,40 @@ public final class Views {
         return List.copyOf(all);
     }
 
+    /// Whether an alert would be inhibited, had it not been chosen from its cycle.
+    public boolean isChosenFromCycle(Labels alert) {
+        return current.get()
+                .inhibitor()
+                .cycle(alert, loop.now())
+                .filter(cycle -> cycle.exempts(alert))
+                .isPresent();
+    }
+
+    /// Whether an alert is silenced or inhibited, or the routes of its group are all closed.
+    public boolean isMuted(Labels alert, String groupKey) {
+        Instant now = loop.now();
+        Current rules = current.get();
+        if (rules.inhibitor().muting(alert, now).isPresent()
+                || !parts.silences().muting(alert, now).isEmpty()) {
+            return true;
+        }
+        List<Route> routes =
+                rules.config().route().match(alert).stream()
+                        .filter(route ->
+                                route.possibleGroups(alert).stream()
+                                        .map(route::groupKey)
+                                        .anyMatch(groupKey::equals))
+                        .toList();
+        return !routes.isEmpty()
+                && routes.stream()
+                        .noneMatch(route -> rules.calendar().mutedBy(route, now).isEmpty());
+    }
+
+    /// Whether the last flush of a group was brought forward, because a mute had ended.
+    public boolean followsMute(String groupKey) {
+        return parts.dispatcher().followsMute(groupKey);
+    }
+
     /// The number of these alerts that are silenced or inhibited.
     int muted(List<Alert> alerts) {
         Instant now = loop.now();

@@ -94,7 +94,8 @@ final class InhibitorTest {
         var many =
                 new Inhibitor(
                         List.of(rule),
-                        source -> asked.incrementAndGet() > 0 && source.labels().has("n"));
+                        source -> asked.incrementAndGet() > 0 && source.labels().has("n"),
+                        List::getFirst);
         Consumer<Labels> fire =
                 labels ->
                         many.observe(

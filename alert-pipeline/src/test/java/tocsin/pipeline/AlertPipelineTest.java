@@ -11,6 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
+import tocsin.notify.plan.MuteAction;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -261,7 +262,8 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void aSilencedResolutionIsNeverSentToAChat() {
+    void aSilencedResolutionIsNeverSentToAChatThatIgnoresIt() {
+        world.muteAction = MuteAction.IGNORE;
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
         a.post(down, world.firing("Down", "2"));

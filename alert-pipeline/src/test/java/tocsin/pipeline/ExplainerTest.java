@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
+import tocsin.notify.plan.MuteAction;
 import tocsin.outbox.Terms;
 import tocsin.routing.RouteSpec;
 
@@ -32,7 +33,10 @@ final class ExplainerTest {
         String id = a.silence(Duration.ofHours(1), Matcher.equal("instance", "1"));
         assertThat(World.why(a, down)).contains("not repeated: silenced by me (quiet) until");
         a.post(world.resolved("Down", "1"));
-        assertThat(World.why(a, down)).startsWith("Resolved notification not sent: silenced by me");
+        assertThat(World.why(a, down))
+                .startsWith(
+                        "Resolved notification will be sent at 2026-01-01T00:00:40Z, although"
+                                + " silenced by me");
         a.pipeline.silences().expire(id);
         world.advance(30);
         assertThat(World.why(a, down))
@@ -40,7 +44,8 @@ final class ExplainerTest {
     }
 
     @Test
-    void anAlertMutedAtTheLastFlushGetsNoResolvedNotification() {
+    void anIgnoredResolutionIsExplainedByTheLastFlush() {
+        world.muteAction = MuteAction.IGNORE;
         var a = world.start("a");
         Alert muted = world.firing("Down", "1");
         a.post(muted, world.firing("Down", "2"));

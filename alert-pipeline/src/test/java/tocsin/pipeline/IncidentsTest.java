@@ -10,6 +10,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
+import tocsin.notify.plan.MuteAction;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.outbox.Terms.Escalation;
@@ -180,6 +181,7 @@ final class IncidentsTest {
         assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
+                        "40s pager, all alerts resolved: -1",
                         "71s pager, first notification: +1",
                         "221s pager, repeat interval elapsed: +1",
                         "371s pager, repeat interval elapsed: +1",
@@ -189,6 +191,7 @@ final class IncidentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void aMutedResolutionIsRecordedWhicheverMemberFails(String victim) {
+        world.muteAction = MuteAction.IGNORE;
         var members = Map.of("a", world.start("a"), "b", world.start("b"));
         endUnderSilence(members.get("a"));
         world.network.silence(victim, true);

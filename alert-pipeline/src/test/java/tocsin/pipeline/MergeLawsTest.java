@@ -8,6 +8,7 @@ import tocsin.alert.Alert;
 import tocsin.dispatch.GroupSchema;
 import tocsin.dispatch.GroupState;
 import tocsin.incident.internal.UptimeSchema;
+import tocsin.inhibit.ChoiceSchema;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -173,6 +174,14 @@ final class MergeLawsTest {
         var exemption = new ExemptionSchema.Exemption(time(), List.of(member(), member()), time());
         assertThat(schema.decode(schema.encode(exemption))).isEqualTo(exemption);
         check(schema, () -> exemption);
+    }
+
+    @Test
+    void cycleChoices() {
+        var schema = new ChoiceSchema();
+        var choice = new ChoiceSchema.Choice(time(), time());
+        assertThat(schema.decode(schema.encode(choice))).isEqualTo(choice);
+        check(schema, () -> new ChoiceSchema.Choice(time(), time()));
     }
 
     @Test

@@ -15,6 +15,7 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
+import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
 import tocsin.timeinterval.Range;
@@ -1108,6 +1109,7 @@ final class MissedIncidentsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theSideOfAPartitionThatMutedAResolutionSendsIt(boolean firesLater) {
+        world.muteAction = MuteAction.IGNORE;
         Member a = start("a");
         Member b = start("b");
         world.network.cutOff("b", true);
@@ -1325,6 +1327,7 @@ final class MissedIncidentsTest {
     /// second incident has not paged by then.
     @Test
     void aHiddenIncidentPagesAlthoughItsEndHasResolvedAnEarlierPage() {
+        world.muteAction = MuteAction.IGNORE;
         Member a = start("a");
         advanceTo(50);
         send(a, firing("Host", 50));
@@ -1524,6 +1527,7 @@ final class MissedIncidentsTest {
     @ParameterizedTest
     @CsvSource({"101, Host 0;Host 0-150", "140, Host 0;Host 0-150", "160, Host 0"})
     void aResolutionThatOnlyAnExtraPageHasMutedIsSent(int realEnd, String pages) {
+        world.muteAction = MuteAction.IGNORE;
         Member a = start("a");
         Member b = start("b");
         resolveHostWhileSiteFires(b, a);
@@ -1642,6 +1646,7 @@ final class MissedIncidentsTest {
     /// The first withdrawal shows that the chat would have got it, and the second frees its end.
     @Test
     void soIsOneWhoseIncidentHasBeenSentToAnotherRouteSince() {
+        world.muteAction = MuteAction.IGNORE;
         route = routeWithDefaultIntervals(child("chat", 120), child("pager", 30));
         Member a = start("a");
         resolveHostWhileSiteFires(a, a);
@@ -1676,6 +1681,7 @@ final class MissedIncidentsTest {
     /// The notification of the second instance replaces the group's log entry.
     @Test
     void soIsOneWhoseGroupHasBeenNotifiedSince() {
+        world.muteAction = MuteAction.IGNORE;
         Member a = start("a");
         resolveHostWhileSiteFires(a, a);
         Labels second = labels("Host").with("instance", "2");

@@ -16,6 +16,7 @@ import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
+import tocsin.notify.plan.MuteAction;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.pipeline.Explanation.Ear;
@@ -66,6 +67,7 @@ final class World {
     int integrations = 1;
     boolean closesIncidents;
     boolean sendResolved = true;
+    MuteAction muteAction = MuteAction.SEND_RESOLVED_WHEN_MUTED;
     int settings;
     final List<Notification> requests = new ArrayList<>();
 
@@ -317,6 +319,7 @@ final class World {
                                         index,
                                         sendResolved,
                                         closesIncidents,
+                                        muteAction,
                                         settings,
                                         new Endpoint()))
                         .toList());

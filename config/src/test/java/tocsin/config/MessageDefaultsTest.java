@@ -7,6 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.layout.internal.MessageProvider;
 import tocsin.notify.Integration;
+import tocsin.notify.plan.MuteAction;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
@@ -51,18 +52,19 @@ final class MessageDefaultsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'' | '' | -- -- -- -R",
-                "global: {layout: tocsin} | '' | -- LR -- -R",
-                "'' | layout: tocsin | -- LR -- -R",
-                "global: | layout: tocsin | -- LR -- -R",
-                "'' | receivers: {a: {layout: tocsin}, b: {layout: tocsin}} | -- LR -- -R",
-                "'' | layout: tocsin, receivers: {a: {layout: alertmanager}} | -- -- -- -R",
+                "'' | '' | -R -R -- -R",
+                "global: {layout: tocsin} | '' | -R LR -- -R",
+                "'' | layout: tocsin | -R LR -- -R",
+                "global: | layout: tocsin | -R LR -- -R",
+                "'' | receivers: {a: {layout: tocsin}, b: {layout: tocsin}} | -R LR -- -R",
+                "'' | layout: tocsin, receivers: {a: {layout: alertmanager}} | -R -R -- -R",
                 "'' | layout: tocsin, send_resolved_when_muted: false | -- L- -- -R",
                 "global: {send_resolved_when_muted: true} | '' | -R -R -- -R",
-                "global: {layout: tocsin-everywhere} | '' | -- LR -- LR",
-                "'' | layout: tocsin-everywhere | -- LR -- LR",
-                "'' | receivers: {c: {layout: tocsin-everywhere}} | -- -- -- LR",
-                "'' | layout: tocsin-everywhere, receivers: {c: {layout: alertmanager}} | -- LR --"
+                "global: {send_resolved_when_muted: false} | '' | -- -- -- -R",
+                "global: {layout: tocsin-everywhere} | '' | -R LR -- LR",
+                "'' | layout: tocsin-everywhere | -R LR -- LR",
+                "'' | receivers: {c: {layout: tocsin-everywhere}} | -R -R -- LR",
+                "'' | layout: tocsin-everywhere, receivers: {c: {layout: alertmanager}} | -R LR --"
                         + " -R"
             })
     void theNearestSettingApplies(String global, String messages, String expected) {
@@ -90,5 +92,36 @@ final class MessageDefaultsTest {
         assertThat(problems.all().toString() + problems.warnings())
                 .contains("tocsin.yml:1")
                 .containsOnlyOnce(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ignore | true | IGNORE",
+                "send_resolved_when_muted | false | SEND_RESOLVED_WHEN_MUTED",
+                "treat_mute_as_resolved | false | TREAT_MUTE_AS_RESOLVED",
+                "null | false | IGNORE"
+            })
+    void aMuteActionOverridesTheGlobalSetting(String written, boolean global, MuteAction expected) {
+        String more =
+                "  - {name: d, webhook_configs: [{url: 'http://d', mute_action: %s}]}\nglobal: {send_resolved_when_muted: %s}"
+                        .formatted(written, global);
+        var receivers = read(more, "").orElseThrow().pipeline().receivers();
+        assertThat(receivers.getLast().integrations().getFirst().muteAction()).isEqualTo(expected);
+        assertThat(problems.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "mute_action: resolve | expected ignore, send_resolved_when_muted or treat_mute",
+                "mute_action: treat_mute_as_resolved, send_resolved: false | needs send_resolved",
+                "mute_action: ignore, send_resolved_when_muted: true | mute_action overrides it"
+            })
+    void aWrongMuteActionIsReported(String keys, String expected) {
+        read("  - {name: d, webhook_configs: [{url: 'http://d', %s}]}".formatted(keys), "");
+        assertThat(problems.all().toString() + problems.warnings()).containsOnlyOnce(expected);
     }
 }

@@ -30,17 +30,10 @@ public final class ProviderNotifier implements Notifier {
     private final Defaults defaults;
     private final Redaction redaction;
     private final EventSpacing spacing;
-    private final boolean resolvesWhenMuted;
     private final Map<Cause, Degradation> latest = new ConcurrentSkipListMap<>();
     private volatile Consumer<Degradation> listener = _ -> {};
 
     ProviderNotifier(Provider provider, Defaults defaults, Redaction redaction) {
-        this(provider, defaults, redaction, false);
-    }
-
-    private ProviderNotifier(
-            Provider provider, Defaults defaults, Redaction redaction, boolean resolvesWhenMuted) {
-        this.resolvesWhenMuted = resolvesWhenMuted;
         this.provider = provider;
         this.defaults = defaults;
         this.redaction = redaction;
@@ -50,16 +43,6 @@ public final class ProviderNotifier implements Notifier {
     /// The provider that builds and sends the messages.
     public Provider provider() {
         return provider;
-    }
-
-    /// A new notifier for the same provider that [#resolvesWhenMuted].
-    public ProviderNotifier resolvingWhenMuted() {
-        return new ProviderNotifier(provider, defaults, redaction, true);
-    }
-
-    @Override
-    public boolean resolvesWhenMuted() {
-        return resolvesWhenMuted;
     }
 
     @Override

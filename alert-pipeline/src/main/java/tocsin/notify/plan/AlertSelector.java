@@ -2,6 +2,7 @@ package tocsin.notify.plan;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
+import tocsin.duration.internal.Instants;
 import tocsin.incident.internal.Continuity;
 import tocsin.incident.internal.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
@@ -11,7 +12,9 @@ import tocsin.replica.Replication;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +26,7 @@ final class AlertSelector {
     static final int MAX_LATE = 10_000;
 
     private final PlanInput input;
+    private final MuteAction muteAction;
     private final boolean resolvesWhenMuted;
     private final Instant now;
     private final Set<Fingerprint> notified;
@@ -33,23 +37,26 @@ final class AlertSelector {
     private final List<Alert> late = new ArrayList<>();
     private final List<Alert> routedFiring = new ArrayList<>();
     private final List<Alert> unroutedFiring = new ArrayList<>();
-    private final Set<Fingerprint> mutedFiring = new HashSet<>();
+    private final Map<Fingerprint, MutedAlert> mutedFiring = new LinkedHashMap<>();
     private final Set<Fingerprint> mutedResolved = new HashSet<>();
     private final Set<String> despite = new TreeSet<>();
     private int mutedIncluded;
     private int overflow;
     private boolean hasFlushedFiring;
 
-    private AlertSelector(PlanInput input, boolean resolvesWhenMuted) {
+    private record MutedAlert(Alert alert, String by) {}
+
+    private AlertSelector(PlanInput input, MuteAction muteAction) {
         this.input = input;
-        this.resolvesWhenMuted = resolvesWhenMuted;
+        this.muteAction = muteAction;
+        this.resolvesWhenMuted = muteAction != MuteAction.IGNORE || input.closesIncidents();
         this.now = input.now();
         this.notified = input.last().map(LogEntry::notified).orElse(Set.of());
         this.awaited = input.last().map(LogEntry::awaited).orElse(Set.of());
     }
 
-    static Selection select(PlanInput input, boolean resolvesWhenMuted) {
-        return new AlertSelector(input, resolvesWhenMuted).run();
+    static Selection select(PlanInput input, MuteAction muteAction) {
+        return new AlertSelector(input, muteAction).run();
     }
 
     private Selection run() {
@@ -67,6 +74,9 @@ final class AlertSelector {
             }
         }
         completeGroup();
+        if (muteAction == MuteAction.TREAT_MUTE_AS_RESOLVED) {
+            resolveMutedGroup();
+        }
         var unsent = new HashSet<>(firing);
         unsent.removeAll(notified);
         return new Selection(
@@ -122,7 +132,7 @@ final class AlertSelector {
             case Eligibility.Routed _ when input.due().contains(id) -> include(alert);
             case Eligibility.Routed _ -> routedFiring.add(alert);
             case Eligibility.Unrouted _ when input.open().contains(id) -> unroutedFiring.add(alert);
-            case Eligibility.Muted _ -> mutedFiring.add(id);
+            case Eligibility.Muted(String by) -> mutedFiring.put(id, new MutedAlert(alert, by));
             case Eligibility.Unrouted _, Eligibility.Excluded _ -> {}
         }
     }
@@ -203,6 +213,32 @@ final class AlertSelector {
         }
     }
 
+    /// Presents the notified alerts as resolved, if all that fire are muted.
+    private void resolveMutedGroup() {
+        if (!firing.isEmpty() || !routedFiring.isEmpty()) {
+            return;
+        }
+        mutedFiring.forEach((id, muted) -> {
+            if (input.open().contains(id)) {
+                despite.add(muted.by());
+                mutedIncluded++;
+                Instant start = Instants.earlier(muted.alert().startsAt(), now);
+                Alert alert = muted.alert();
+                include(
+                        new Alert(
+                                alert.labels(),
+                                alert.annotations(),
+                                start,
+                                now,
+                                now,
+                                alert.generatorUrl(),
+                                false,
+                                alert.offsets()));
+            }
+        });
+        mutedFiring.clear();
+    }
+
     private Selection.Omitted omitted() {
         var outside = new HashSet<Fingerprint>();
         routedFiring.forEach(alert -> outside.add(alert.fingerprint()));
@@ -210,13 +246,13 @@ final class AlertSelector {
         var keepOpen = new HashSet<Fingerprint>();
         if (input.closesIncidents()) {
             keepOpen.addAll(outside);
-            keepOpen.addAll(mutedFiring);
+            keepOpen.addAll(mutedFiring.keySet());
             // A muted alert that was never notified holds back only a resolution that is muted too.
             if (mutedIncluded < alerts.size()) {
                 keepOpen.retainAll(input.open());
             }
         } else if (resolvesWhenMuted) {
-            mutedFiring.stream().filter(input.open()::contains).forEach(keepOpen::add);
+            mutedFiring.keySet().stream().filter(input.open()::contains).forEach(keepOpen::add);
         }
         outside.retainAll(notified);
         return new Selection.Omitted(outside, keepOpen, mutedResolved);

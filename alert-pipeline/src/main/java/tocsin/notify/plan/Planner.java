@@ -19,27 +19,16 @@ public final class Planner {
     /// result is a skip if nothing has changed and no repeat is due, or if an operator has stopped
     /// it.
     ///
+    /// @param muteAction what the integration gets for a notified alert that has been muted since
     /// @param droppedAt gives the time at which an operator dropped a notification with these
     ///   contents from the outbox
     /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
     public static Plan plan(
             PlanInput input,
+            MuteAction muteAction,
             Function<Selection, Optional<Instant>> droppedAt,
             Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
-        return plan(input, false, droppedAt, acknowledgement);
-    }
-
-    /// Plans as the other method does.
-    ///
-    /// @param resolvesWhenMuted whether the integration gets the resolution of a notified alert
-    ///   that has been muted since. One that closes incidents always does
-    public static Plan plan(
-            PlanInput input,
-            boolean resolvesWhenMuted,
-            Function<Selection, Optional<Instant>> droppedAt,
-            Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
-        Selection selection =
-                AlertSelector.select(input, resolvesWhenMuted || input.closesIncidents());
+        Selection selection = AlertSelector.select(input, muteAction);
         if (selection.alerts().isEmpty()) {
             return new Plan.Skip(selection, new SkipReason.NoAlerts());
         }

@@ -33,6 +33,7 @@ final class PlannerTest {
     private Optional<LogEntry> last = Optional.empty();
     private boolean sendResolved = true;
     private boolean closesIncidents;
+    private MuteAction muteAction = MuteAction.SEND_RESOLVED_WHEN_MUTED;
 
     private static Instant at(long second) {
         return Instant.ofEpochSecond(second);
@@ -98,6 +99,7 @@ final class PlannerTest {
                         closesIncidents,
                         Instant.EPOCH,
                         NOW),
+                muteAction,
                 _ -> Optional.empty(),
                 _ -> Optional.empty());
     }
@@ -251,7 +253,32 @@ final class PlannerTest {
     }
 
     @Test
-    void aMutedResolutionIsSentOnlyToCloseAnIncident() {
+    void aMutedResolutionIsSentIfItsAlertWasNotified() {
+        logged(at(200), ids("A"), ids());
+        flush(resolved("B", 100, 800));
+        store(resolved("A", 100, 800), MUTED);
+        store(resolved("B", 100, 800), MUTED);
+        assertSends(SendReason.ALL_RESOLVED, "A resolved");
+    }
+
+    @Test
+    void aMuteCountsAsAResolutionOnlyOnceItCoversTheGroup() {
+        muteAction = MuteAction.TREAT_MUTE_AS_RESOLVED;
+        logged(at(200), ids("A", "B"), ids());
+        flush(firing("A", 100));
+        flush(firing("B", 100));
+        flush(firing("C", 100));
+        store(firing("A", 100), MUTED);
+        store(firing("C", 100), MUTED);
+        assertSkips(new SkipReason.Unchanged(at(200)));
+        store(firing("B", 100), MUTED);
+        closesIncidents = true;
+        assertSends(SendReason.ALL_RESOLVED, "A resolved", "B resolved");
+    }
+
+    @Test
+    void anIgnoredResolutionIsSentOnlyToCloseAnIncident() {
+        muteAction = MuteAction.IGNORE;
         logged(at(200), ids("A"), ids());
         store(resolved("A", 100, 800), MUTED);
         assertThat(assertSkips(new SkipReason.NoAlerts()).omitted().mutedResolved())

@@ -7,6 +7,7 @@ import tocsin.notifier.Integrations;
 import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.plan.MuteAction;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -96,15 +97,16 @@ public final class ReceiverReader {
             checkChatId(fields);
         }
         boolean sendResolved = fields.bool("send_resolved").orElse(kind.sendsResolved());
-        Optional<Boolean> whenMuted = ResolvedWhenMuted.read(kind, fields, sendResolved);
+        MuteAction muteAction = muted.read(kind, fields, sendResolved);
         try {
-            Notifier notifier = muted.apply(whenMuted, notifiers.apply(kind, fields));
+            Notifier notifier = notifiers.apply(kind, fields);
             all.add(
                     new Integration(
                             kind.name(),
                             index,
                             sendResolved,
                             kind.closesIncidents(),
+                            muteAction,
                             number(31 * global + hash(fields.node())),
                             notifier));
         } catch (IllegalArgumentException e) {

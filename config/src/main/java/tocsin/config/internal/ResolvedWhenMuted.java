@@ -1,19 +1,19 @@
 package tocsin.config.internal;
 
 import tocsin.integration.IntegrationKind;
-import tocsin.integration.ProviderNotifier;
-import tocsin.layout.internal.MessageProvider;
-import tocsin.notify.Notifier;
+import tocsin.notify.plan.MuteAction;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 
 import java.util.Optional;
 
-/// The setting that sends the resolution of an alert that was notified, and then muted.
+/// The settings for an alert that was notified, and then muted: Alertmanager's `mute_action`, and
+/// `send_resolved_when_muted`, which can also be set for many integrations at once.
 ///
-/// @param global its value there
+/// @param global the value of the latter in `global`
 record ResolvedWhenMuted(Optional<Boolean> global) {
     static final String KEY = "send_resolved_when_muted";
+    static final String ACTION = "mute_action";
 
     static ResolvedWhenMuted of(Fields top) {
         // The reader of `global` reports a malformed value.
@@ -23,19 +23,50 @@ record ResolvedWhenMuted(Optional<Boolean> global) {
                         .flatMap(global -> global.bool(KEY)));
     }
 
-    /// Reads an integration's own value, and warns if it can have no effect.
-    static Optional<Boolean> read(IntegrationKind kind, Fields fields, boolean sendResolved) {
-        Optional<Boolean> own = fields.bool(KEY);
-        if (own.orElse(false) && !sendResolved) {
-            warn(fields, "it needs send_resolved: true in " + kind.name() + "_configs");
-        } else if (!own.orElse(true) && sendResolved && kind.closesIncidents()) {
-            warn(fields, "an incident in " + kind.name() + " is always closed");
+    /// Reads an integration's action, and warns of a setting of its own that can have no effect.
+    MuteAction read(IntegrationKind kind, Fields fields, boolean sendResolved) {
+        Optional<MuteAction> named =
+                fields.parsed(ACTION, ResolvedWhenMuted::parse).flatMap(action -> action);
+        Optional<MuteAction> flagged = fields.bool(KEY).map(ResolvedWhenMuted::action);
+        Optional<MuteAction> own = named.or(() -> flagged);
+        if (own.isEmpty()) {
+            return action(global.orElse(true));
         }
-        return own;
+        boolean isOff = own.get() == MuteAction.IGNORE;
+        String key = named.isPresent() ? ACTION : KEY;
+        if (!isOff && !sendResolved) {
+            warn(fields, key, "it needs send_resolved: true in " + kind.name() + "_configs");
+        } else if (isOff && sendResolved && kind.closesIncidents()) {
+            warn(fields, key, "an incident in " + kind.name() + " is always closed");
+        }
+        if (flagged.isPresent() && isOff != (flagged.get() == MuteAction.IGNORE)) {
+            warn(fields, KEY, "the integration's " + ACTION + " overrides it");
+        }
+        return own.get();
     }
 
-    private static void warn(Fields fields, String reason) {
-        fields.node(KEY)
+    private static MuteAction action(boolean sendsResolution) {
+        return sendsResolution ? MuteAction.SEND_RESOLVED_WHEN_MUTED : MuteAction.IGNORE;
+    }
+
+    /// The empty text counts as unset, as in Alertmanager.
+    private static Optional<MuteAction> parse(String text) {
+        return switch (text) {
+            case "" -> Optional.empty();
+            case "ignore" -> Optional.of(MuteAction.IGNORE);
+            case KEY -> Optional.of(MuteAction.SEND_RESOLVED_WHEN_MUTED);
+            case "treat_mute_as_resolved" -> Optional.of(MuteAction.TREAT_MUTE_AS_RESOLVED);
+            default ->
+                    throw new IllegalArgumentException(
+                            "expected ignore, send_resolved_when_muted or treat_mute_as_resolved,"
+                                    + " found \""
+                                    + text
+                                    + "\"");
+        };
+    }
+
+    private static void warn(Fields fields, String key, String reason) {
+        fields.node(key)
                 .ifPresent(at ->
                         fields.problems()
                                 .warn(
@@ -44,18 +75,5 @@ record ResolvedWhenMuted(Optional<Boolean> global) {
                                                 at.line(),
                                                 at.path(),
                                                 "has no effect: " + reason)));
-    }
-
-    /// The built-in layout turns it on, unless it is set.
-    Notifier apply(Optional<Boolean> own, Notifier notifier) {
-        boolean isOn =
-                own.or(this::global)
-                        .orElseGet(() ->
-                                MessageProvider.of(notifier)
-                                        .flatMap(MessageProvider::layout)
-                                        .isPresent());
-        return isOn && notifier instanceof ProviderNotifier plain
-                ? plain.resolvingWhenMuted()
-                : notifier;
     }
 }

@@ -100,6 +100,7 @@ record TeamDefaults(Defaults all, Defaults harmless) {
         Fields trial = Fields.of(integration.node(), new Problems());
         var _ = trial.bool("send_resolved");
         var _ = trial.bool(ResolvedWhenMuted.KEY);
+        var _ = trial.node(ResolvedWhenMuted.ACTION);
         try {
             var _ = kind.read(trial, defaults);
         } catch (IllegalArgumentException _) {

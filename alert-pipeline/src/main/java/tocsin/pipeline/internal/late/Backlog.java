@@ -11,6 +11,7 @@ import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
 import tocsin.history.Recorder;
+import tocsin.inhibit.CycleChoices;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
@@ -87,6 +88,7 @@ final class Backlog implements AlertStore.Listener {
             AlertStore alerts,
             BacklogSequencer.Writer writer,
             Silences silences,
+            CycleChoices choices,
             Dispatcher dispatcher,
             Notifications notifications,
             Recorder recorder,
@@ -457,6 +459,7 @@ final class Backlog implements AlertStore.Listener {
                 routing.inhibitRules(),
                 routing.timeIntervals(),
                 parts.silences(),
+                parts.choices(),
                 parts.dispatcher(),
                 each -> forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each)));
     }

@@ -9,6 +9,7 @@ import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
 import tocsin.history.Recorder;
+import tocsin.inhibit.CycleChoices;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -72,6 +73,7 @@ public final class LateAlerts {
             Peers peers,
             AlertStore alerts,
             Silences silences,
+            CycleChoices choices,
             Dispatcher dispatcher,
             Notifications notifications,
             ReplicatedMap<LogKey, SharedEntry> log,
@@ -177,6 +179,7 @@ public final class LateAlerts {
                                 parts.alerts(),
                                 host::replace,
                                 parts.silences(),
+                                parts.choices(),
                                 parts.dispatcher(),
                                 parts.notifications(),
                                 parts.recorder(),

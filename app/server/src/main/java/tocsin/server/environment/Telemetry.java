@@ -161,12 +161,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     private Integration observed(Integration plain, Route root) {
-        return new Integration(
-                plain.name(),
-                plain.index(),
-                plain.sendResolved(),
-                plain.closesIncidents(),
-                plain.settings(),
+        return plain.with(
                 new ObservedNotifier(
                         plain.notifier(),
                         new Notifier() {
@@ -213,11 +208,6 @@ public final class Telemetry implements AutoCloseable {
         @Override
         public boolean editsMessages() {
             return plain.editsMessages();
-        }
-
-        @Override
-        public boolean resolvesWhenMuted() {
-            return plain.resolvesWhenMuted();
         }
 
         @Override

@@ -34,7 +34,7 @@ final class Features {
                     "type-and-unit-labels",
                     "otlp-deltatocumulative");
 
-    /// Prometheus's features that are always on here, or that tune parts which Tocsin lacks.
+    /// Upstream features that are always on here, or that tune parts which Tocsin lacks.
     private static final Set<String> WITHOUT_EFFECT =
             Set.of(
                     "concurrent-rule-eval",
@@ -45,6 +45,7 @@ final class Features {
                     "histograms-st-encoding",
                     "memory-snapshot-on-shutdown",
                     "metadata-wal-records",
+                    "muted-alerts-in-nflog",
                     "native-histograms",
                     "old-ui",
                     "ooo-native-histograms",

@@ -3,6 +3,7 @@ package tocsin.pipeline.internal.late.missed;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
 import tocsin.duration.internal.Instants;
+import tocsin.inhibit.CycleChoices;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.internal.MatcherIndex;
@@ -42,8 +43,10 @@ public final class PastMuting {
 
     private final List<InhibitRule> rules;
     private final MatcherIndex<InhibitRule> byTarget;
+    private final MatcherIndex<InhibitRule> bySource;
     private final List<MuteStage> timeIntervals;
     private final Silences silences;
+    private final CycleChoices choices;
     private final Dispatcher dispatcher;
     private final Consumer<Consumer<Lifetime>> alerts;
     private final Map<InhibitRule, Map<List<String>, List<Lifetime>>> sources = new HashMap<>();
@@ -56,12 +59,15 @@ public final class PastMuting {
             List<InhibitRule> rules,
             List<MuteStage> timeIntervals,
             Silences silences,
+            CycleChoices choices,
             Dispatcher dispatcher,
             Consumer<Consumer<Lifetime>> alerts) {
         this.rules = rules;
         this.byTarget = MatcherIndex.of(rules, InhibitRule::target);
+        this.bySource = MatcherIndex.of(rules, InhibitRule::source);
         this.timeIntervals = timeIntervals;
         this.silences = silences;
+        this.choices = choices;
         this.dispatcher = dispatcher;
         this.alerts = alerts;
     }
@@ -77,8 +83,9 @@ public final class PastMuting {
 
     /// Selects the incidents that one of these occurrences inhibits at some time.
     public Predicate<Alert> inhibitedBy(List<Lifetime> some) {
-        var view = new PastMuting(rules, timeIntervals, silences, dispatcher, some::forEach);
-        return incident -> !some.isEmpty() && view.inhibitions(incident).findAny().isPresent();
+        var view =
+                new PastMuting(rules, timeIntervals, silences, choices, dispatcher, some::forEach);
+        return incident -> !some.isEmpty() && view.sourcesDuring(incident).findAny().isPresent();
     }
 
     /// Whether a route muted an incident in its last moment, and so its resolution. An extra page
@@ -179,11 +186,47 @@ public final class PastMuting {
     }
 
     private Stream<Muted> inhibitions(Alert incident) {
-        return byTarget.candidates(incident.labels()).stream()
-                .filter(rule -> rule.isTarget(incident.labels()))
-                .flatMap(rule -> sources(rule, incident.labels()))
+        Labels labels = incident.labels();
+        boolean canBeInCycle =
+                bySource.candidates(labels).stream()
+                        .anyMatch(rule -> rule.isSource(labels) && !rule.hides());
+        List<Period> chosen =
+                canBeInCycle
+                        ? new PastCycles(incident, this::rulesFor, this::sources, choices, silences)
+                                .chosen()
+                        : List.of();
+        return sourcesDuring(incident)
+                .flatMap(source -> without(source, chosen).stream())
                 .filter(source -> overlaps(source.start(), source.end(), incident))
                 .map(PastMuting::inhibition);
+    }
+
+    /// The parts of an occurrence outside these periods, which are sorted.
+    private static List<Lifetime> without(Lifetime source, List<Period> periods) {
+        if (periods.isEmpty()) {
+            return List.of(source);
+        }
+        var parts = new ArrayList<Lifetime>();
+        Instant from = source.start();
+        for (Period each : periods) {
+            parts.add(
+                    new Lifetime(
+                            source.labels(), from, Instants.earlier(each.start(), source.end())));
+            from = Instants.later(from, each.end());
+        }
+        parts.add(new Lifetime(source.labels(), from, source.end()));
+        parts.removeIf(part -> !part.start().isBefore(part.end()));
+        return parts;
+    }
+
+    private Stream<Lifetime> sourcesDuring(Alert incident) {
+        return rulesFor(incident.labels())
+                .flatMap(rule -> sources(rule, incident.labels()))
+                .filter(source -> overlaps(source.start(), source.end(), incident));
+    }
+
+    private Stream<InhibitRule> rulesFor(Labels target) {
+        return byTarget.candidates(target).stream().filter(rule -> rule.isTarget(target));
     }
 
     private Stream<Lifetime> sources(InhibitRule rule, Labels target) {

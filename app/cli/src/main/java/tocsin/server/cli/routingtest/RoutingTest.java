@@ -11,6 +11,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.GroupView;
 import tocsin.pipeline.PipelineConfig;
@@ -64,10 +65,16 @@ public final class RoutingTest implements Onward {
         List<Integration> configured = receiver.integrations();
         boolean sendResolved =
                 configured.isEmpty() || configured.stream().anyMatch(Integration::sendResolved);
+        MuteAction muteAction =
+                configured.stream()
+                        .filter(Integration::sendResolved)
+                        .map(Integration::effectiveMuteAction)
+                        .max(Comparator.naturalOrder())
+                        .orElse(MuteAction.SEND_RESOLVED_WHEN_MUTED);
         return new Receiver(
                 receiver.name(),
                 receiver.labels(),
-                List.of(new Integration("any", 0, sendResolved, notifier)));
+                List.of(new Integration("any", 0, sendResolved, false, muteAction, 0, notifier)));
     }
 
     /// Creates the test's silences.

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.joining;
 import tocsin.alert.Alert;
 import tocsin.alerts.Tracked;
 import tocsin.history.internal.detail.Detail;
+import tocsin.inhibit.Cycle;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
@@ -33,7 +34,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return labelsOf(alert.inhibitedBy())
                 .flatMap(source ->
                         config.inhibitRules().stream()
-                                .filter(rule -> inhibits(rule, source, target))
+                                .filter(rule -> rule.inhibits(source, target))
                                 .map(rule -> applied(rule, source)))
                 .limit(1);
     }
@@ -65,14 +66,36 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                 .collect(joining(" and ", "both have ", ""));
     }
 
-    /// Asks the pipeline's own inhibitor about one rule and one firing source.
-    private static boolean inhibits(InhibitRule rule, Labels source, Labels target) {
-        Instant at = Instant.EPOCH;
-        var inhibitor = new Inhibitor(List.of(rule));
-        inhibitor.observe(
-                new Tracked(new Alert(source, Labels.EMPTY, at, at.plusSeconds(1), at, "", false)),
-                at);
-        return inhibitor.muting(target, at).isPresent();
+    /// Says why an alert is not inhibited although a rule applies to it, if it is in a cycle.
+    Stream<Finding> chosen() {
+        Labels own = alert.labels();
+        Instant at = alert.decidedAt();
+        if (!alert.inhibitedBy().isEmpty()
+                || config.inhibitRules().stream().noneMatch(rule -> rule.isSource(own))) {
+            return Stream.empty();
+        }
+        var inhibitor = new Inhibitor(config.inhibitRules());
+        Stream.concat(
+                        Stream.of(own),
+                        others.stream().filter(each -> each.firesAt(at)).map(Episode::labels))
+                .filter(inhibitor::isSource)
+                .map(each -> new Alert(each, Labels.EMPTY, at, at.plusSeconds(1), at, "", false))
+                .forEach(each -> inhibitor.observe(new Tracked(each), at));
+        return inhibitor.cycle(own, at).stream().map(this::chosen);
+    }
+
+    private Finding chosen(Cycle cycle) {
+        List<Labels> rivals =
+                cycle.members().stream()
+                        .map(Alert::labels)
+                        .filter(each -> !each.equals(alert.labels()))
+                        .sorted()
+                        .toList();
+        return Stage.MUTING.decided(
+                "The alert and %s%s inhibit each other. One alert of such a cycle is sent: the most severe, then the oldest, for as long as it fires"
+                        .formatted(
+                                Words.alert(rivals.getFirst()),
+                                rivals.size() > 1 ? " and " + (rivals.size() - 1) + " more" : ""));
     }
 
     /// @param ended the mutings to leave out
@@ -87,8 +110,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                         .toList();
         return config.inhibitRules().stream()
                 .filter(rule ->
-                        sources.stream()
-                                .noneMatch(source -> inhibits(rule, source, alert.labels())))
+                        sources.stream().noneMatch(source -> rule.inhibits(source, alert.labels())))
                 .flatMap(rule -> nearMiss(rule, at).stream());
     }
 
@@ -208,7 +230,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                                     || SimilarNames.areAlike(
                                             source.get(label), target.get(label))));
         }
-        if (unmet.isEmpty() && !inhibits(rule, source, target)) {
+        if (unmet.isEmpty() && !rule.inhibits(source, target)) {
             unmet.add(
                     rule.reaches(source, target)
                             ? new Unmet(

@@ -75,7 +75,11 @@ public record PathTracer(
         var sends = new SendTrace(this, alert, routes, changes);
         List<Description> ended = sends.endedMutings();
         List<Finding> applied =
-                Stream.of(inhibitions.applied(), times.applied(), silences.applied())
+                Stream.of(
+                                inhibitions.applied(),
+                                inhibitions.chosen(),
+                                times.applied(),
+                                silences.applied())
                         .flatMap(each -> each)
                         .toList();
         findings.addAll(

@@ -1,0 +1,78 @@
+package tocsin.inhibit;
+
+import tocsin.labels.Fingerprint;
+import tocsin.replica.Codec;
+import tocsin.replica.FieldReader;
+import tocsin.replica.FieldWriter;
+import tocsin.replica.MapSchema;
+
+import java.time.Instant;
+
+/// The replicated map `cycle-choices`, of the alerts that were chosen from a [Cycle]. The last
+/// write wins.
+public final class ChoiceSchema
+        implements MapSchema<Fingerprint, ChoiceSchema.Choice>, Codec<ChoiceSchema.Choice> {
+    private static final int VERSION = 1;
+
+    /// The choice of an alert.
+    ///
+    /// @param startsAt the start of the chosen occurrence
+    public record Choice(Instant startsAt, Instant expiresAt) {}
+
+    @Override
+    public String name() {
+        return "cycle-choices";
+    }
+
+    @Override
+    public Codec<Fingerprint> keys() {
+        return new Keys();
+    }
+
+    @Override
+    public Codec<Choice> values() {
+        return this;
+    }
+
+    /// Members of releases up to 0.7.0 do not have this map.
+    @Override
+    public boolean isAwaited() {
+        return false;
+    }
+
+    @Override
+    public Instant expiresAt(Fingerprint key, Choice value) {
+        return value.expiresAt();
+    }
+
+    @Override
+    public byte[] encode(Choice value) {
+        return new FieldWriter(VERSION)
+                .instant(value.startsAt())
+                .instant(value.expiresAt())
+                .bytes();
+    }
+
+    @Override
+    public Choice decode(byte[] bytes) {
+        var in = new FieldReader(bytes, VERSION);
+        var value = new Choice(in.instant(), in.instant());
+        in.end();
+        return value;
+    }
+
+    private static final class Keys implements Codec<Fingerprint> {
+        @Override
+        public byte[] encode(Fingerprint key) {
+            return new FieldWriter(VERSION).fixed(key.bits()).bytes();
+        }
+
+        @Override
+        public Fingerprint decode(byte[] bytes) {
+            var in = new FieldReader(bytes, VERSION);
+            var key = new Fingerprint(in.fixed());
+            in.end();
+            return key;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package tocsin.pipeline;
+
+import tocsin.alert.Alert;
+import tocsin.dispatch.Mutes;
+import tocsin.inhibit.CycleChoices.Prospect;
+import tocsin.notify.Notifications;
+import tocsin.oncall.internal.Reach;
+import tocsin.routing.Route;
+import tocsin.silence.Silences;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+
+/// Answers questions about muting between flushes. Confined to the pipeline's loop.
+record CurrentMutes(
+        InstantSource clock,
+        Supplier<Views.Current> current,
+        Silences silences,
+        Notifications notifications,
+        Supplier<Reach> reach)
+        implements Mutes {
+    @Override
+    public boolean isSuppressed(Alert alert) {
+        return current.get().inhibitor().muting(alert.labels(), clock.instant()).isPresent()
+                || isSilenced(alert);
+    }
+
+    @Override
+    public boolean isOpen(Route route, Instant at) {
+        return current.get().calendar().mutedBy(route, at).isEmpty();
+    }
+
+    /// What would become of an alert if nothing inhibited it.
+    Prospect prospect(Alert alert) {
+        boolean hasOpenRoute = false;
+        for (Route route : current.get().config().route().match(alert.labels())) {
+            String group = notifications.groupKey(route, alert);
+            if (notifications.isOwed(group, route.receiver(), alert.fingerprint())) {
+                return Prospect.NOTIFIED;
+            }
+            hasOpenRoute |=
+                    isOpen(route, clock.instant()) && !reach.get().discards(route.receiver());
+        }
+        return hasOpenRoute && !isSilenced(alert) ? Prospect.DELIVERABLE : Prospect.UNDELIVERABLE;
+    }
+
+    private boolean isSilenced(Alert alert) {
+        return !silences.muting(alert.labels(), clock.instant()).isEmpty();
+    }
+}
