@@ -133,6 +133,12 @@ class AdvisoriesTest {
 {source_match: {severity: warning}, target_match: {severity: critical}, equal: [x]} # swap source and target
 {source_matchers: [a=b], target_matchers: [c=d], equal: ['x, y']} # item of its own
 {source_match: {severity: critical}, target_match: {severity: warning}} # without equal
+{source_matchers: [alertname=A], equal: [site]}, {source_matchers: [alertname=B], equal: [site]} # inhibit each other
+{source_matchers: [a=1], target_matchers: [a=2]}, {source_matchers: [a=2], target_matchers: ['a=~3|4']}, {source_matchers: [a=3], target_matchers: [a=1]} # of the rules at line
+{source_matchers: [a=1], target_matchers: ['alertname=~.+']}, {source_matchers: [b=1], target_matchers: [a!=2]} # inhibit each other
+{source_matchers: [alertname=A], equal: [site]}, {source_matchers: [alertname=B], target_matchers: [alertname!=A]} #
+{source_matchers: [alertname=A], equal: [site]}, {source_matchers: [alertname=A], equal: [rack]} #
+{source_matchers: [alertname=A], equal: [alertname]}, {source_matchers: [alertname=B], equal: [site]} #
 {source_matchers: [alertname=Maintenance]}, {target_matchers: [alertname=InfoInhibitor]} #
 {source_matchers: [a=b], target_matchers: [c=d], equal: [a]}, {target_matchers: [c=e]} #
 """)

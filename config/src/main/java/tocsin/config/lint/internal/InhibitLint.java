@@ -13,10 +13,12 @@ import tocsin.yaml.YamlNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/// Warns of inhibition rules that mute nothing, or far more than was meant.
+/// Warns of inhibition rules that mute nothing, far more than was meant, or each other.
 public final class InhibitLint {
     private static final String SEVERITY = "severity";
+    private static final int MAX_NAMED = 5;
 
     /// The rules of kube-prometheus have a target with this matcher and no source.
     private static final Matcher INFO_INHIBITOR = Matcher.equal(Labels.ALERT_NAME, "InfoInhibitor");
@@ -42,6 +44,28 @@ public final class InhibitLint {
                 problems.advise(nodes.get(i), mistake.get());
             }
         }
+        List<List<Integer>> cycles;
+        try (var _ = RequestMemory.uncharged()) {
+            cycles = InhibitCycles.find(rules);
+        }
+        for (List<Integer> cycle : cycles) {
+            adviseOfCycle(cycle.stream().map(nodes::get).toList(), problems);
+        }
+    }
+
+    private static void adviseOfCycle(List<YamlNode> rules, Problems problems) {
+        YamlNode last = rules.getLast();
+        String others =
+                rules.subList(0, rules.size() - 1).stream()
+                        .limit(MAX_NAMED)
+                        .map(each ->
+                                (each.file().equals(last.file()) ? "line " : each.file() + ":")
+                                        + each.line())
+                        .collect(Collectors.joining(", "));
+        problems.advise(
+                last,
+                "the sources of this rule and of the %s at %s inhibit each other, so only the most severe and oldest of them is sent; to decide which, exclude it from the other rules' targets"
+                        .formatted(rules.size() > 2 ? "rules" : "rule", others));
     }
 
     /// A dash before a key starts a new rule, and both halves are valid. A lone half is usual: one
