@@ -352,7 +352,7 @@ paths:
         - name: result
           in: query
           description: List only notifications with this result
-          schema: {type: string, enum: [matching, missing, extra, late, pending]}
+          schema: {type: string, enum: [matching, missing, extra, late, pending, deliberate]}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /shadow/rules:
     get:

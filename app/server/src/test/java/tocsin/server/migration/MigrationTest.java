@@ -18,6 +18,7 @@ import tocsin.server.fixture.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 
@@ -131,6 +132,44 @@ class MigrationTest {
             eventually(() ->
                     assertThat(site.pages().stream().skip(3)).containsExactly("InBetween firing"));
             assertThat(tocsin.get("/shadow")).contains("Shadow mode is off");
+        }
+    }
+
+    @Test
+    void shadowModeNamesACycleAndAMutedResolutionAsDeliberate() throws Throwable {
+        try (var site = new Installation(root)) {
+            var tocsin = new Endpoint(FreePort.find());
+            site.configure(", {url: '" + tocsin.url() + "/api/tocsin/v1/shadow/webhook'}");
+            Files.writeString(
+                    root.resolve("alertmanager.yml"),
+                    """
+                    inhibit_rules:
+                    - {source_matchers: [alertname=Power], target_matchers: [alertname=Uplink]}
+                    - {source_matchers: [alertname=Uplink], target_matchers: [alertname=Power]}
+                    """,
+                    StandardOpenOption.APPEND);
+            Endpoint old = site.alertmanager("old");
+            site.tocsin(tocsin, "new", "", "--shadow.alertmanager-url=" + old.url());
+            old.fire("Disk/1", "Power/1", "Uplink/1");
+            tocsin.fire("Disk/1", "Power/1", "Uplink/1");
+            eventually(() -> assertThat(report(tocsin, "5m", "matching")).contains("Disk"));
+            old.silence("Disk");
+            eventually(() -> assertThat(tocsin.silences()).isEqualTo(old.silences()));
+            old.resolve("Disk/1");
+            tocsin.resolve("Disk/1");
+
+            eventually(() -> {
+                assertThat(report(tocsin, "5m", "deliberate"))
+                        .contains("inhibit each other", "resolves a notified alert");
+                assertThat(
+                                Cli.runSilently(
+                                        "shadow",
+                                        "report",
+                                        "--check",
+                                        "--tolerance=30s",
+                                        "--alertmanager.url=" + tocsin.url()))
+                        .isZero();
+            });
         }
     }
 

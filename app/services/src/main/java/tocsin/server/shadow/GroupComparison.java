@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Pairs both systems' notifications for one group and receiver, closest in time first.
@@ -62,21 +63,28 @@ final class GroupComparison {
     }
 
     private List<Row> rows(Instant now) {
-        var rows = new ArrayList<Row>();
+        var rows = new TreeMap<Integer, Row>();
         var paired = new BitSet();
+        var inSync = new BitSet();
         for (Candidate pair : candidates()) {
             if (!paired.get(pair.first()) && !paired.get(pair.second())) {
                 paired.set(pair.first());
                 paired.set(pair.second());
-                Observation first = timeline.get(pair.first());
-                Observation second = timeline.get(pair.second());
-                rows.add(first.fromAlertmanager() ? paired(first, second) : paired(second, first));
+                boolean isCopyFirst = timeline.get(pair.first()).fromAlertmanager();
+                int copy = isCopyFirst ? pair.first() : pair.second();
+                int own = isCopyFirst ? pair.second() : pair.first();
+                rows.put(own, paired(timeline.get(copy), timeline.get(own)));
+                inSync.set(own, pair.gap().compareTo(tolerance) <= 0);
             }
         }
         for (int i = paired.nextClearBit(0); i < timeline.size(); i = paired.nextClearBit(i + 1)) {
-            rows.add(unpaired(i, now));
+            rows.put(i, unpaired(i, now));
         }
-        return rows;
+        if (timeline.stream().anyMatch(each -> Difference.of(each).isPresent())) {
+            var deliberate = new DeliberateDifferences(timeline, inSync, tolerance);
+            rows.replaceAll((index, row) -> deliberate.apply(row, index));
+        }
+        return List.copyOf(rows.values());
     }
 
     private List<Candidate> candidates() {

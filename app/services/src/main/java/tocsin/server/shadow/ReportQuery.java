@@ -47,7 +47,8 @@ public record ReportQuery(
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "result: expected matching, missing, extra, late or pending"));
+                                "result: expected matching, missing, extra, late, pending or"
+                                        + " deliberate"));
     }
 
     /// The rows with the requested result.

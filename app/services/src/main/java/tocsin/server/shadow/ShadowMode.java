@@ -97,6 +97,7 @@ public final class ShadowMode implements AutoCloseable {
                 receiver.integrations().stream()
                         .min(
                                 Comparator.comparing((Integration each) -> !each.sendResolved())
+                                        .thenComparing(Integration::closesIncidents)
                                         .thenComparing(Integration::resolvesWhenMuted));
         var integrations = new ArrayList<Integration>();
         for (Integration real : receiver.integrations()) {
@@ -131,11 +132,7 @@ public final class ShadowMode implements AutoCloseable {
         if (isReported) {
             GroupNotification sent = GroupNotification.of(notification);
             Observation observation =
-                    Observation.of(
-                            false,
-                            Instant.now(),
-                            sent,
-                            diagnosis.find(sent, notification.groupLabels()));
+                    Observation.of(false, Instant.now(), sent, diagnose(notification));
             loop.surely(() -> log.add(observation));
             LOG.atInfo()
                     .addKeyValue("receiver", sent.receiver())
@@ -151,6 +148,14 @@ public final class ShadowMode implements AutoCloseable {
         }
         return new Delivery.Delivered(
                 notification.receiverData(), "shadow mode: recorded, not sent");
+    }
+
+    /// A cause in Alertmanager comes before a deliberate difference.
+    private String diagnose(Notification notification) throws InterruptedException {
+        OwnNotification own =
+                loop.ask(() -> OwnNotification.of(notification, pipeline.views())).join();
+        String cause = diagnosis.find(own.shared(), notification.groupLabels());
+        return cause.isEmpty() ? own.difference().map(Difference::text).orElse("") : cause;
     }
 
     /// Records a copy of one of Alertmanager's notifications. Blocks until it is durable.

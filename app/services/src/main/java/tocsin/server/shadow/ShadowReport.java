@@ -21,7 +21,9 @@ public record ShadowReport(List<String> warnings, List<Row> rows) {
         /// Both sent it, but Tocsin later.
         LATE,
         /// One sent it, and the other is still within the tolerance.
-        PENDING;
+        PENDING,
+        /// It differs because Tocsin sends what Alertmanager loses to a mute.
+        DELIBERATE;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);

@@ -69,6 +69,45 @@ class GroupComparisonTest {
                         "extra: Inhibited");
     }
 
+    private List<String> results() {
+        return at(99_999).stream().map(row -> row.split(":", -1)[0]).toList();
+    }
+
+    @Test
+    void aMutedResolutionAndTheRepeatsThatItMovesAreDeliberate() {
+        sent(true, 0, "", "a", "b");
+        sent(false, 0, "", "a", "b");
+        sent(false, 3000, Difference.MUTED_RESOLUTION.text(), "a");
+        sent(true, 14_400, "", "a");
+        sent(false, 17_400, "", "a");
+        sent(true, 20_000, "", "a", "c");
+        assertThat(results())
+                .containsExactly("matching", "deliberate", "deliberate", "deliberate", "missing");
+    }
+
+    @Test
+    void theTimerThatTheEndOfAMuteMovesIsDeliberateUntilBothAgree() {
+        sent(false, 0, Difference.MUTE_ENDED.text(), "a");
+        sent(true, 100, "", "a");
+        sent(true, 400, "", "a", "b");
+        sent(false, 600, "", "a", "b");
+        sent(true, 700, "Silenced", "a", "b", "c");
+        sent(true, 5000, "", "d");
+        sent(false, 5000, "", "d");
+        sent(true, 9000, "", "e");
+        sent(false, 9200, "", "e");
+        assertThat(results())
+                .containsExactly("matching", "deliberate", "missing", "matching", "late");
+    }
+
+    @Test
+    void aCopyThatLacksOnlyTheChosenAlertIsDeliberate() {
+        sent(true, 0, "", "a");
+        sent(false, 1, Difference.CYCLE.text(), "a", "chosen");
+        sent(true, 300, "", "a", "b", "c");
+        assertThat(results()).containsExactly("deliberate", "deliberate", "missing");
+    }
+
     @Test
     void aReceiverWithoutCopiesIsPointedOut() {
         sent(false, 0, "", "a");

@@ -37,7 +37,9 @@ public final class ShadowReportCommand implements Callable<Integer> {
     @Option(
             names = "--result",
             paramLabel = "RESULT",
-            description = "List only matching, missing, extra, late or pending notifications.")
+            description =
+                    "List only matching, missing, extra, late, pending or deliberate"
+                            + " notifications.")
     String result = "";
 
     @Option(

@@ -125,7 +125,7 @@ public final class ShadowPage {
                     case MATCHING -> "resolved";
                     case MISSING -> "critical";
                     case EXTRA, LATE -> "warning";
-                    case PENDING -> "other";
+                    case PENDING, DELIBERATE -> "other";
                 };
         return new Row(
                 row.result().label(),
