@@ -301,11 +301,7 @@ final class Judge {
                 report(Kind.EARLY_RESOLUTION, "%s in %s", page, incident);
             }
         }
-        if (own.stream()
-                                .filter(page -> !isOnlyClosedBy(page, incident))
-                                .filter(page -> !isForALaterIncident(page, incident))
-                                .count()
-                        > 1
+        if (own.stream().filter(page -> !isForALaterIncident(page, incident)).count() > 1
                 && own.stream().noneMatch(page -> isPartitioned(page.opened(), delay))) {
             report(Kind.REPEATED_PAGE, "%s in %s", own, incident);
         }
@@ -362,22 +358,6 @@ final class Judge {
                                         && (page.opened().isBefore(later.end())
                                                 || page.opened()
                                                         .isBefore(deadline(later.end(), delay))));
-    }
-
-    /// Whether a page is that of an earlier incident, whose resolution was inhibited. As in
-    /// Alertmanager, the next resolution closes it, even if nothing was sent as firing before.
-    private boolean isOnlyClosedBy(Page page, Incident incident) {
-        return page.opened().isBefore(incident.start())
-                && page.first().start().isBefore(page.last().start())
-                && (mayBeInhibited(incident.labels(), page.opened(), incident.start())
-                        || isInhibitedByAPage(incident.labels(), page.opened(), incident.start()))
-                && received.stream()
-                        .filter(each ->
-                                each.receiver().equals(page.receiver())
-                                        && each.at().isAfter(incident.start())
-                                        && each.at().isBefore(page.closed()))
-                        .flatMap(each -> each.alerts().stream())
-                        .noneMatch(alert -> alert.labels().equals(incident.labels()));
     }
 
     private boolean endedWithoutEvidence(Page page, Incident incident) {
@@ -476,10 +456,7 @@ final class Judge {
                 && lackedSamples(statedEnd, statedEnd)) {
             quiet = statedEnd;
         }
-        // An extra page ends with its rewind, which may come sooner.
-        Instant endsFrom = quiet.equals(withdrawnBy) ? page.opened() : quiet;
-        if (page.closed().isAfter(dueBy(quiet, delay))
-                && !mayBeInhibited(alert, endsFrom, dueBy(quiet, delay))) {
+        if (page.closed().isAfter(dueBy(quiet, delay))) {
             report(
                     Kind.LATE_RESOLUTION,
                     "%s was due by %s in %s",
@@ -497,27 +474,6 @@ final class Judge {
         if (page.closed().isAfter(deadline(page.opened(), delayOf(page.receiver())))) {
             report(Kind.LATE_RESOLUTION, "%s after the heal", page);
         }
-    }
-
-    /// As in Alertmanager, the resolution of an inhibited alert is not sent.
-    private boolean mayBeInhibited(Labels alert, Instant from, Instant to) {
-        return sourcesOf(alert).stream()
-                .anyMatch(source -> source.start().isBefore(to) && source.end().isAfter(from));
-    }
-
-    /// Likewise, by an alert that has paged, even if that page was extra.
-    private boolean isInhibitedByAPage(Labels alert, Instant from, Instant to) {
-        return alert.get(Labels.ALERT_NAME).equals(MemberScenario.INHIBITED)
-                && pages.stream()
-                        .filter(page ->
-                                page.first()
-                                        .labels()
-                                        .get(Labels.ALERT_NAME)
-                                        .equals(MemberScenario.INHIBITING))
-                        .anyMatch(page ->
-                                page.receiver().equals("fast")
-                                        && page.opened().isBefore(to)
-                                        && page.closed().isAfter(from));
     }
 
     private Instant dueBy(Instant incidentEnd, Duration delay) {

@@ -31,7 +31,7 @@ final class MutedResolutionTest {
     private static final String OWN =
             """
             outbox: {receivers: {chat: {escalations: [{receiver: lead, after: 2m}]}}}
-            messages: {send_resolved_when_muted: %s}
+            %s
             """;
 
     private final SimCluster cluster = new SimCluster(new SplittableRandom(1), 3);
@@ -47,7 +47,10 @@ final class MutedResolutionTest {
     @ValueSource(booleans = {true, false})
     void whoeverWasNotifiedGetsEachResolutionOnce(boolean isOn) {
         cluster.setup.configuration =
-                SimSetup.configuration(ROUTES, OWN.formatted(isOn), "groups: []");
+                SimSetup.configuration(
+                        ROUTES,
+                        OWN.formatted(isOn ? "" : "messages: {send_resolved_when_muted: false}"),
+                        "groups: []");
         cluster.setup.deliverTo((_, each) ->
                 each.alerts().stream()
                         .filter(alert -> alert.name().equals("Down"))

@@ -42,7 +42,14 @@ final class RouteShapes {
         var shapes = new ArrayList<>(written());
         IntStream.range(0, Integer.getInteger("tocsin.alarm.seeds", 3))
                 .forEach(seed -> shapes.add(random(seed)));
-        String folder = System.getProperty("tocsin.alarm.routes");
+        shapes.addAll(inFolder("tocsin.alarm.routes"));
+        return shapes;
+    }
+
+    /// The files in the folder that a system property names, if it is set.
+    static List<Shape> inFolder(String property) throws IOException {
+        var shapes = new ArrayList<Shape>();
+        String folder = System.getProperty(property);
         if (folder != null) {
             try (Stream<Path> files = Files.list(Path.of(folder))) {
                 for (Path file :
@@ -116,7 +123,7 @@ final class RouteShapes {
                         """));
     }
 
-    private static Shape random(int seed) {
+    static Shape random(int seed) {
         var random = new SplittableRandom(seed);
         return of(
                 "seed " + seed,

@@ -44,6 +44,12 @@ final class Pair implements AutoCloseable {
         awaitReady();
     }
 
+    /// Starts both, each with its own configuration.
+    Pair(Path folder, String config, String configOfTocsin) {
+        this(folder, config, configOfTocsin, List.of());
+        awaitReady();
+    }
+
     /// Waits until both are ready.
     void awaitReady() {
         for (Side side : both()) {
@@ -56,10 +62,14 @@ final class Pair implements AutoCloseable {
 
     /// Starts both with more flags, and does not wait for them.
     Pair(Path folder, String config, List<String> flags) {
+        this(folder, config, config, flags);
+    }
+
+    private Pair(Path folder, String config, String configOfTocsin, List<String> flags) {
         Path program = Commands.require("prometheus-alertmanager");
         alertmanager =
                 start(folder, "alertmanager", config, with(List.of(program.toString()), flags));
-        tocsin = start(folder, "tocsin", config, with(Launcher.command(), flags));
+        tocsin = start(folder, "tocsin", configOfTocsin, with(Launcher.command(), flags));
     }
 
     private static List<String> with(List<String> program, List<String> flags) {

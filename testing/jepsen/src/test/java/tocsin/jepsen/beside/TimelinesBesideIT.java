@@ -28,6 +28,9 @@ import java.util.stream.LongStream;
 /// fails only if it differs twice. New alerts precede resolutions, because Debian's Alertmanager
 /// keeps an empty group's timer and 0.34 does not.
 ///
+/// Tocsin leaves out the resolutions of muted alerts here, as Alertmanager does, so that all
+/// notifications must be equal. `MutingScenarioTest` has a model for its default.
+///
 /// `-Dtimelines=N` runs more seeds, and `-Dtimelines.seed=S` sets the first.
 @Tag("peers")
 @Jvms(1)
@@ -58,7 +61,8 @@ class TimelinesBesideIT {
         var random = new Random(seed);
         String config = new RandomConfig(random).text();
         Path run = Files.createTempDirectory(folder, "run");
-        try (var pair = new Pair(run, config)) {
+        String ofTocsin = "{\"global\":{\"send_resolved_when_muted\":false}," + config.substring(1);
+        try (var pair = new Pair(run, config, ofTocsin)) {
             run(pair, timeline(random));
             Waiting.pause(Duration.ofSeconds(5));
             var ours = pair.tocsin().sink().byGroup();
