@@ -138,7 +138,8 @@ final class MutedGroups {
         var watch = new Watch(flushedAt);
         watch.mutedAll = true;
         for (Alert alert : group.alerts()) {
-            if (alert.startsAt().isAfter(flushedAt)) {
+            // An alert that was posted with only an end has that as its start.
+            if (alert.startsAt().isAfter(flushedAt) && !alert.startsAt().isAfter(loop.now())) {
                 continue;
             }
             if (progress.apply(alert).isOutstanding()) {
@@ -232,16 +233,20 @@ final class MutedGroups {
                 watch.leftOut.put(id, minute(now));
                 watch.passed.remove(id);
             } else if (state == AlertProgress.STOPPED || !watch.passed.contains(id)) {
-                Instant since = watch.leftOut.computeIfAbsent(id, _ -> minute(now).minus(STEP));
-                boolean hasWaited =
-                        !alert.startsAt().isAfter(watch.flushedAt)
-                                || !alert.startsAt().plus(route.groupWait()).isAfter(next);
-                isDue |= hasWaited && !since.plus(settling).isAfter(next);
+                Instant since = watch.leftOut.computeIfAbsent(id, _ -> joinedAt(route, now));
+                isDue |= !since.plus(settling).isAfter(next);
             }
         }
         if (isDue && mutes.isOpen(route, next)) {
             flushAt.accept(group, next);
         }
+    }
+
+    /// An alert that has joined since the last check counts as suppressed until then, or longer if
+    /// `group_wait` needs it.
+    private static Instant joinedAt(Route route, Instant now) {
+        return Instants.later(
+                minute(now).minus(STEP), minute(now.plus(route.groupWait())).minus(SETTLING));
     }
 
     private static boolean isFrequent(Route route) {

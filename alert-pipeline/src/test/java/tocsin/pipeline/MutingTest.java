@@ -237,6 +237,45 @@ final class MutingTest {
                         "pager, first notification: +Uplink +Uplink");
     }
 
+    /// The API gives an alert that has only an end that time as its start.
+    private Alert withoutStart(String name, String severity) {
+        Alert alert = firing(name, severity);
+        return new Alert(
+                alert.labels(),
+                alert.annotations(),
+                alert.endsAt(),
+                alert.endsAt(),
+                alert.updatedAt(),
+                "",
+                false);
+    }
+
+    @Test
+    void anAlertWithoutAStartStaysChosenWhenItIsRefreshed() {
+        Member a = world.start("a", config(Duration.ofMinutes(5)));
+        a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "info"));
+        world.advance(60);
+        a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "critical"));
+        world.advance(900);
+        assertThat(world.delivered()).containsExactly("pager, first notification: +Power");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAlertWithoutAStartIsSentAfterItsSilence(boolean restarts) {
+        Member a = world.start("a", config(DAY));
+        silence(a, "Disk", 10);
+        a.post(withoutStart("Disk", "critical"), world.firingForADay("Disk", "1"));
+        a.silence(DAY, Matcher.equal("instance", "1"));
+        world.advance(650);
+        if (restarts) {
+            a.kill();
+            world.start("a", config(DAY));
+        }
+        world.advance(250);
+        assertThat(world.delivered()).containsExactly("pager, first notification: +Disk");
+    }
+
     @Test
     void aSilencedAlertIsNotChosenUnlessItWasSent() {
         Member a = world.start("a", config(Duration.ofMinutes(5)));

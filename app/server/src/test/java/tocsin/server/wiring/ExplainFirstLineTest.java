@@ -89,7 +89,7 @@ class ExplainFirstLineTest {
             - {name: 'null'}
             - {name: search-pager, webhook_configs: [{url: HOOK/200}]}
             - {name: chat, webhook_configs: [{url: HOOK/200}]}
-            - {name: web, webhook_configs: [{url: HOOK/200}]}
+            - {name: web, webhook_configs: [{url: HOOK/200, mute_action: ignore}]}
             - {name: pager, webhook_configs: [{url: HOOK/200}]}
             - {name: spare, webhook_configs: [{url: HOOK/200}]}
             - {name: firing-only, webhook_configs: [{url: HOOK/200, send_resolved: false}]}

@@ -2,12 +2,14 @@ package tocsin.server.explain.path;
 
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
+import tocsin.notify.Integration;
 import tocsin.pipeline.Explanation;
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.Finding.Weight;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Says why no repeat or resolved notification has followed an alert's last notification.
 record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes) {
@@ -25,20 +27,21 @@ record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> ro
     }
 
     private Optional<String> unresolved(Event page) {
-        if (omitsResolutions(page)) {
+        if (integration(page).anyMatch(each -> !each.sendResolved())) {
             return Optional.of(
                     "No resolved notification for "
                             + page.receiver()
                             + ", because send_resolved is off");
         }
         if (alert.stored().isEmpty()) {
+            boolean resolvesWhenMuted = integration(page).anyMatch(Integration::resolvesWhenMuted);
             return TracedAlert.last(
                             alert.latest(),
                             each ->
                                     each.group().equals(page.group())
                                             && each.receiverName().equals(page.receiverName())
                                             && (each.kind().isMuting() || each.kind().isDelivery()))
-                    .filter(each -> each.kind().isMuting())
+                    .filter(each -> each.kind().isMuting() && !resolvesWhenMuted)
                     .map(each -> "No resolved notification, because it was " + each.kind().word());
         }
         return alert.stored().stream()
@@ -51,15 +54,14 @@ record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> ro
                 .findFirst();
     }
 
-    private boolean omitsResolutions(Event page) {
+    private Stream<Integration> integration(Event page) {
         return config.pipeline().receivers().stream()
                 .filter(each -> each.name().equals(page.receiverName()))
                 .flatMap(each -> each.integrations().stream())
-                .anyMatch(each ->
-                        !each.sendResolved()
-                                && each.key(page.group(), page.receiverName())
-                                        .place()
-                                        .equals(page.receiver()));
+                .filter(each ->
+                        each.key(page.group(), page.receiverName())
+                                .place()
+                                .equals(page.receiver()));
     }
 
     /// Empty until a flush has passed without a notification.

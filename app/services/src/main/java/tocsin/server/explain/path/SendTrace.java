@@ -455,6 +455,17 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
     }
 
     private String inhibitionEnded(Send send, List<Fingerprint> sources) {
+        boolean isChosen =
+                tracer.episodes().stream()
+                                .filter(each -> sources.contains(each.labels().fingerprint()))
+                                .anyMatch(each -> each.firesAt(send.event().at()))
+                        && new InhibitionTrace(tracer.config(), alert, tracer.episodes())
+                                .chosen()
+                                .findAny()
+                                .isPresent();
+        if (isChosen) {
+            return "the cycle had inhibited it before";
+        }
         return "its inhibition by "
                 + sources.stream().findFirst().map(tracer::name).orElse(Detail.FOREIGN_ALERT)
                 + " had ended"
