@@ -55,7 +55,7 @@ final class DowntimeTest {
     void anInhibitorCanComeTooLateUnlessItsRuleIsFirst() {
         String targetFirst = RULES.formatted(TARGET, SOURCE);
         long pages =
-                LongStream.range(102, 302)
+                LongStream.range(293, 493)
                         .filter(seed -> pagedAfterwards(targetFirst, 1, seed).contains("HostDown"))
                         .findFirst()
                         .orElseThrow(() -> new AssertionError("no seed shows the limit"));
