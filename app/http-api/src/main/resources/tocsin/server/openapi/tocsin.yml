@@ -616,7 +616,7 @@ paths:
         - name: result
           in: query
           description: List only notifications with this result
-          schema: {type: string, enum: [matching, missing, extra, late, pending]}
+          schema: {type: string, enum: [matching, missing, extra, late, pending, deliberate]}
       responses:
         "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ShadowReport"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
@@ -756,7 +756,7 @@ components:
             type: object
             required: [result, at, receiver, groupKey, firing, resolved, exampleAlert, reason]
             properties:
-              result: {type: string, enum: [matching, missing, extra, late, pending]}
+              result: {type: string, enum: [matching, missing, extra, late, pending, deliberate]}
               at: {type: string, format: date-time}
               receiver: {type: string}
               groupKey: {type: string}

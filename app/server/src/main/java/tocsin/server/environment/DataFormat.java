@@ -10,6 +10,7 @@ import tocsin.history.DiskHistory;
 import tocsin.incident.AckSchema;
 import tocsin.incident.IncidentSchema;
 import tocsin.incident.internal.UptimeSchema;
+import tocsin.inhibit.ChoiceSchema;
 import tocsin.mesh.Mesh;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.ClaimSchema;
@@ -71,6 +72,7 @@ public final class DataFormat {
                         new AbsenceSchema(),
                         new AckSchema(Duration.ZERO),
                         new AlertSchema(Duration.ZERO),
+                        new ChoiceSchema(),
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DeferredSchema(),
