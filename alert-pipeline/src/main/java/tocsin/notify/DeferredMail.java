@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.nflog.LogKey;
+import tocsin.outbox.Terms;
 import tocsin.replica.Codec;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.WriteResult;
@@ -28,14 +29,26 @@ import java.util.concurrent.CompletionStage;
 final class DeferredMail {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredMail.class);
 
+    /// The policy for retries. Its deadline is never reached, because a mail that some recipients
+    /// have must not become a dead letter: a retry of that would go to all of them.
+    static final Terms POLICY =
+            new Terms(
+                    Optional.empty(),
+                    Terms.DEFAULT.atOnce(),
+                    Duration.ofDays(365),
+                    Terms.Digest.NEVER,
+                    Optional.empty(),
+                    List.of());
+
     /// The stored format has the addresses in this entry of the receiver data, one to a line.
     private static final String RECIPIENTS = "tocsin.deferred";
 
     private static final Duration MIN_PAUSE = Duration.ofSeconds(5);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final Duration EARLY_PAUSE = Duration.ofMinutes(1);
+    private static final Duration LATE_PAUSE = Duration.ofMinutes(5);
 
-    /// Covers common greylisting delays.
-    private static final Duration RETRY_PERIOD = Duration.ofMinutes(15);
+    /// Covers common greylisting delays. A longer deferral, as for a full mailbox, can last hours.
+    private static final Duration GREYLISTING = Duration.ofMinutes(15);
 
     /// Beyond these sizes, of one waiting mail and of all, recipients are not retried.
     private static final int MAX_ENTRY_BYTES = 2 << 20;
@@ -57,15 +70,11 @@ final class DeferredMail {
 
     /// A mail as it was first sent, and those who lack it.
     record Waiting(Notification mail, List<String> recipients, int bytes) {
-        boolean isExpired(Instant now) {
-            return mail.now().plus(RETRY_PERIOD).isBefore(now);
-        }
-
         /// The least time until the next attempt. It doubles.
         Duration pause(Instant now) {
             long age = Duration.between(mail.now(), now).toSeconds();
-            return Duration.ofSeconds(
-                    Math.clamp(age, MIN_PAUSE.toSeconds(), MAX_PAUSE.toSeconds()));
+            Duration longest = age < GREYLISTING.toSeconds() ? EARLY_PAUSE : LATE_PAUSE;
+            return Duration.ofSeconds(Math.clamp(age, MIN_PAUSE.toSeconds(), longest.toSeconds()));
         }
     }
 

@@ -7,6 +7,7 @@ import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SendReason;
 import tocsin.outbox.Letter;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,8 +31,7 @@ record DeferredPlan(
     static DeferredPlan of(
             DeferredMail.Waiting waiting,
             Predicate<Alert> isMuted,
-            Optional<Letter> entry,
-            Instant now) {
+            Optional<Letter> entry) {
         Instant sentAt = waiting.mail().now();
         var alerts = new ArrayList<Alert>();
         var firing = new HashSet<Fingerprint>();
@@ -56,18 +56,21 @@ record DeferredPlan(
                         Selection.EMPTY.omitted(),
                         Set.of(),
                         sentAt);
-        return new DeferredPlan(waiting, selection, muted, abandoned(waiting, entry, now));
+        return new DeferredPlan(waiting, selection, muted, dropped(waiting, entry));
     }
 
-    private static Optional<String> abandoned(
-            DeferredMail.Waiting waiting, Optional<Letter> entry, Instant now) {
-        if (waiting.isExpired(now)) {
-            return Optional.of("the time for retries has passed");
-        }
+    private static Optional<String> dropped(DeferredMail.Waiting waiting, Optional<Letter> entry) {
         return entry.filter(found ->
                         found.state() == Letter.State.DROPPED
                                 && found.lastAt().isAfter(waiting.mail().now()))
                 .map(_ -> "it was dropped from the outbox");
+    }
+
+    /// The same, but abandoned if the outbox's deadline has passed.
+    DeferredPlan within(Duration deadline, Instant now) {
+        return waiting.mail().now().plus(deadline).isBefore(now)
+                ? new DeferredPlan(waiting, selection, muted, Optional.of("its deadline has passed"))
+                : this;
     }
 
     boolean sends() {

@@ -237,7 +237,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         }
         plan = pending.isAnswered() ? NOTHING : pending.replan(integration);
         if (plan instanceof Plan.Skip skip) {
-            pending.planDeferred().ifPresent(next -> useDeferred(next, skip));
+            pending.planDeferred()
+                    .map(next -> next.within(destination.policy().deadline(), store.loop().now()))
+                    .ifPresent(next -> useDeferred(next, skip));
         } else if (wasDeferred) {
             // The newer notification must not wait out the backoff of the deferred recipients.
             post(new DeliveryEvent.ManualRetry());
@@ -570,11 +572,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return store.leases().timing();
     }
 
-    /// Returns the destination's delivery policy. Deferred recipients get the default one, because
-    /// they have their own deadline and start no fallback.
+    /// Returns the destination's delivery policy. Deferred recipients start no fallback, and their
+    /// plan applies the deadline.
     @Override
     public Terms policy() {
-        return isDeferred() ? Terms.DEFAULT : destination.policy();
+        return isDeferred() ? DeferredMail.POLICY : destination.policy();
     }
 
     @Override

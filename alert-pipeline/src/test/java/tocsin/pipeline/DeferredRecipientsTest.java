@@ -16,6 +16,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.internal.SendDetails;
 import tocsin.outbox.Letters;
+import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
@@ -106,13 +107,32 @@ final class DeferredRecipientsTest {
         assertThat(away).containsExactly("resolved");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMailboxThatIsFullForHoursGetsTheMail(boolean restarts) {
+        world.advance(2 * 3600);
+        if (restarts) {
+            members.values().forEach(Member::kill);
+            List.of("a", "b", "c").forEach(this::start);
+        }
+        full = false;
+        world.advance(600);
+        assertThat(away).containsExactly("firing");
+        assertThat(duty).hasSize(1);
+        assertThat(world.requests).hasSizeBetween(30, 50);
+        assertThat(outbox().open()).isEmpty();
+    }
+
     @Test
-    void retriesEndAfterFifteenMinutes() {
-        world.advance(900);
+    void retriesEndAtTheDeadlineOfTheOutbox() {
+        useDeadline(Duration.ofHours(1));
+        world.advance(3300);
+        assertThat(outbox().open()).hasSize(1);
+        world.advance(300);
         full = false;
         world.advance(600);
         assertThat(away).isEmpty();
-        assertThat(world.requests).hasSizeBetween(10, 25);
+        assertThat(duty).hasSize(1);
         assertThat(outbox().open()).isEmpty();
     }
 
@@ -151,10 +171,11 @@ final class DeferredRecipientsTest {
         }
     }
 
-    /// After the time for retries, only a mail to all recipients can reach the deferred one.
+    /// After the deadline, only a mail to all recipients can reach the deferred one.
     @ParameterizedTest
-    @CsvSource({"300, 1", "3600, 2"})
+    @CsvSource({"300, 1", "3000, 1", "4000, 2"})
     void itWaitsForTheEndOfASilence(int seconds, int mailsToOthers) {
+        useDeadline(Duration.ofHours(1));
         members.get("b").silence(Duration.ofSeconds(seconds), Matcher.equal("alertname", "Down"));
         full = false;
         world.advance(seconds - 2);
@@ -194,6 +215,20 @@ final class DeferredRecipientsTest {
         world.advance(45);
         assertThat(away).containsExactly("resolved", "firing");
         assertThat(duty).hasSize(3);
+    }
+
+    private void useDeadline(Duration deadline) {
+        var policy =
+                new Terms(
+                        Optional.empty(),
+                        1,
+                        deadline,
+                        Terms.Digest.NEVER,
+                        Optional.empty(),
+                        List.of());
+        world.outbox = new OutboxTerms(policy, Map.of());
+        members.values().forEach(Member::kill);
+        List.of("a", "b", "c").forEach(this::start);
     }
 
     private Letters outbox() {

@@ -20,8 +20,8 @@ import java.util.List;
 /// recipients that still lack it. The last write wins, and its member retries.
 public final class DeferredSchema implements MapSchema<LogKey, Notification>, Codec<Notification> {
 
-    /// Outlasts the retries.
-    private static final Duration RETENTION = Duration.ofMinutes(30);
+    /// Outlasts the longest deadline that the outbox can have.
+    private static final Duration RETENTION = Duration.ofDays(7).plusHours(1);
 
     private static final int VERSION = 1;
     private static final Codec<Alert> ALERTS = new AlertSchema(Duration.ZERO).values();
