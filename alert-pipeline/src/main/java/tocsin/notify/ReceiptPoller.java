@@ -169,7 +169,7 @@ final class ReceiptPoller {
                 alarms.stopping(receipt);
                 return Optional.of(() -> alarm.cancel(id));
             }
-            if (!alarm.acknowledges()) {
+            if (!alarm.acknowledges(targets.isPersonal(receipt.place().receiver()))) {
                 return Optional.empty();
             }
         }

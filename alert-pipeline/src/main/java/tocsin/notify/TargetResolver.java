@@ -189,6 +189,10 @@ final class TargetResolver {
         return reach().fallback(receiver);
     }
 
+    boolean isPersonal(String receiver) {
+        return reach().isPersonal(receiver);
+    }
+
     private Reach reach() {
         return store.steps().reach();
     }

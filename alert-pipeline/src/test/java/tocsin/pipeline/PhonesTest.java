@@ -103,8 +103,8 @@ final class PhonesTest {
         }
 
         @Override
-        public boolean acknowledges() {
-            return acknowledges;
+        public boolean acknowledges(boolean isPersonal) {
+            return acknowledges && isPersonal;
         }
 
         @Override
@@ -481,6 +481,17 @@ final class PhonesTest {
 
         assertThat(sent).containsExactly("11s first 1", "cancel 0", "311s first 1");
         assertThat(accepted.getLast().isFiring()).isFalse();
+    }
+
+    @Test
+    void anAlarmThatExpiresStartsTheNextStep() {
+        first = new Ringing(true);
+        outcome = new FollowUp.Ended(Receipt.State.NOT_ANSWERED, "the alarm expired");
+        startThree();
+        fire("Down");
+        world.advance(900);
+
+        assertThat(sent).containsExactly("11s first 1", "36s second 1");
     }
 
     @Test

@@ -42,13 +42,14 @@ import java.util.TreeMap;
 /// A message of priority 2 rings until it is stopped, and has a receipt.
 ///
 /// @param api the URL for messages, beside which are the receipts
+/// @param acknowledge the setting of that name, if it is given
 record Pushover(
         HttpSender sender,
         URI api,
         Secret userKey,
         Secret token,
         MessageTemplates texts,
-        boolean acknowledges,
+        Optional<Boolean> acknowledge,
         RequestSlots slots,
         RecentRefusals refusals)
         implements Provider, FollowUp.Alarm {
@@ -187,6 +188,11 @@ record Pushover(
         }
         SendDetails.current().setTicket(new Ticket(receipt, ""));
         return new Delivery.Delivered(Map.of(), "status " + response.status());
+    }
+
+    @Override
+    public boolean acknowledges(boolean isPersonal) {
+        return acknowledge.orElse(isPersonal);
     }
 
     /// Leaves a minute to learn of a late acknowledgement.

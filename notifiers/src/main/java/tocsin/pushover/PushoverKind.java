@@ -52,10 +52,10 @@ public final class PushoverKind implements IntegrationKind {
                         secret(settings, "user_key"),
                         secret(settings, "token"),
                         texts(settings),
-                        settings.flag("acknowledge"),
+                        fields.bool("acknowledge"),
                         new RequestSlots(url, http),
                         new RecentRefusals());
-        if (pushover.acknowledges() && settings.text("token").contains("{{")) {
+        if (pushover.acknowledge().orElse(false) && settings.text("token").contains("{{")) {
             fields.problem("acknowledge", "needs a token that is not a template");
         }
         settings.done("pushover");

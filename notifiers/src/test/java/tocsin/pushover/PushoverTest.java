@@ -64,6 +64,18 @@ final class PushoverTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"'', true, false", "'acknowledge: true', true, true", "'acknowledge: false', false, false"})
+    void theAppAcknowledgesForAPersonByDefault(String setting, boolean personal, boolean other) {
+        var alarm =
+                (FollowUp.Alarm)
+                        Fixtures.read(new PushoverKind(), Map.of(), "user_key: u\ntoken: t\n" + setting)
+                                .unwrap(FollowUp.class)
+                                .orElseThrow();
+        assertThat(alarm.acknowledges(true)).isEqualTo(personal);
+        assertThat(alarm.acknowledges(false)).isEqualTo(other);
+    }
+
+    @ParameterizedTest
     @CsvSource({"secret-token,true", "{{ team }},false"})
     void theReceiptIsKeptUnlessTheTokenIsATemplate(String token, boolean kept)
             throws InterruptedException {

@@ -174,6 +174,14 @@ public final class Reach {
         return onCall.peopleByReceiver().getOrDefault(receiver, receiver);
     }
 
+    /// Whether any person of a schedule has a receiver.
+    public boolean isPersonal(String receiver) {
+        return onCall.schedules().values().stream()
+                .flatMap(schedule -> schedule.people().values().stream())
+                .flatMap(person -> person.contacts().stream())
+                .anyMatch(contact -> contact.receiver().equals(receiver));
+    }
+
     boolean isEmpty(String receiver) {
         return integrations.containsKey(receiver) && integrations(receiver).isEmpty();
     }

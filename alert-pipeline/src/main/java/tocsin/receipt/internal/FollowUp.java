@@ -30,7 +30,9 @@ public interface FollowUp {
     /// A message that rings until its recipient or Tocsin stops it.
     interface Alarm extends FollowUp {
         /// Whether the recipient acknowledges the alerts by stopping it. Only then is it polled.
-        boolean acknowledges();
+        ///
+        /// @param isPersonal whether a person of a schedule has its receiver
+        boolean acknowledges(boolean isPersonal);
 
         /// Stops the ringing. Blocks.
         Result cancel(String id) throws InterruptedException;

@@ -66,7 +66,7 @@ final class OnCallOnMembersTest {
             - name: nobody
             - name: ana
               pushover_configs:
-              - &push {api_url: 'URL/1/messages.json', token: t, user_key: ana, acknowledge: true,
+              - &push {api_url: 'URL/1/messages.json', token: t, user_key: ana,
                        title: '{{ .Status }} {{ .CommonLabels.alertname }}'}
             - {name: ben, pushover_configs: [{<<: *push, user_key: ben}]}
             - {name: lead, pushover_configs: [{<<: *push, user_key: lead}]}
