@@ -29,9 +29,7 @@ record DeferredPlan(
 
     /// @param entry the mail's entry in the outbox
     static DeferredPlan of(
-            DeferredMail.Waiting waiting,
-            Predicate<Alert> isMuted,
-            Optional<Letter> entry) {
+            DeferredMail.Waiting waiting, Predicate<Alert> isMuted, Optional<Letter> entry) {
         Instant sentAt = waiting.mail().now();
         var alerts = new ArrayList<Alert>();
         var firing = new HashSet<Fingerprint>();
@@ -69,7 +67,8 @@ record DeferredPlan(
     /// The same, but abandoned if the outbox's deadline has passed.
     DeferredPlan within(Duration deadline, Instant now) {
         return waiting.mail().now().plus(deadline).isBefore(now)
-                ? new DeferredPlan(waiting, selection, muted, Optional.of("its deadline has passed"))
+                ? new DeferredPlan(
+                        waiting, selection, muted, Optional.of("its deadline has passed"))
                 : this;
     }
 

@@ -64,11 +64,18 @@ final class PushoverTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', true, false", "'acknowledge: true', true, true", "'acknowledge: false', false, false"})
+    @CsvSource({
+        "'', true, false",
+        "'acknowledge: true', true, true",
+        "'acknowledge: false', false, false"
+    })
     void theAppAcknowledgesForAPersonByDefault(String setting, boolean personal, boolean other) {
         var alarm =
                 (FollowUp.Alarm)
-                        Fixtures.read(new PushoverKind(), Map.of(), "user_key: u\ntoken: t\n" + setting)
+                        Fixtures.read(
+                                        new PushoverKind(),
+                                        Map.of(),
+                                        "user_key: u\ntoken: t\n" + setting)
                                 .unwrap(FollowUp.class)
                                 .orElseThrow();
         assertThat(alarm.acknowledges(true)).isEqualTo(personal);

@@ -69,7 +69,7 @@ final class OnCallOnMembersTest {
               - &push {api_url: 'URL/1/messages.json', token: t, user_key: ana,
                        title: '{{ .Status }} {{ .CommonLabels.alertname }}'}
             - {name: ben, pushover_configs: [{<<: *push, user_key: ben}]}
-            - {name: lead, pushover_configs: [{<<: *push, user_key: lead}]}
+            - {name: lead, pushover_configs: [{<<: *push, user_key: lead, acknowledge: true}]}
             - name: call
               twilio_configs:
               - &phone {api_url: 'URL', account_sid: AC1, auth_token: secret, from: '+15555550100',
