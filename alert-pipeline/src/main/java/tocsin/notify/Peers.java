@@ -37,7 +37,7 @@ public interface Peers extends ClusterView {
     }
 
     /// Whether this member must leave every notification to its peers, as a shadow member does
-    /// beside members that page.
+    /// beside members that page, or one that lacks the routes of teams.
     default boolean isStandby() {
         return false;
     }

@@ -11,7 +11,7 @@ public sealed interface PeerWait {
     /// The state of a peer that has just joined is still arriving.
     record Syncing(Instant until) implements PeerWait {}
 
-    /// This member only records notifications, and a peer may really send them.
+    /// This member only records notifications or lacks the teams' routes, and a peer may send.
     record Standby(Instant until) implements PeerWait {}
 
     /// Ready members precede this one in the group's order.
@@ -28,7 +28,8 @@ public sealed interface PeerWait {
     default String text() {
         return switch (this) {
             case Syncing _ -> "synchronizing with a peer that may already have sent it";
-            case Standby _ -> "this member is in shadow mode and leaves it to a paging member";
+            case Standby _ ->
+                    "this member is in shadow mode or lacks routes, and leaves it to a peer";
             case RankDelay _ -> "waiting for a preceding member to send it";
             case LeaseHeld held -> "member " + held.holder() + " is sending it";
             case MinorityHold hold ->

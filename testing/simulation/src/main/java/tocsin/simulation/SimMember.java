@@ -56,6 +56,7 @@ final class SimMember {
                     var config =
                             new ActiveConfiguration(
                                     setup.configuration, settings, environment.clock());
+                    setup.teamSources.accept(name, config.teams());
                     Member started = Member.open(settings, environment, config);
                     opened.complete(started);
                     started.awaitPeers();

@@ -24,6 +24,7 @@ import tocsin.server.member.Member;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.rules.RoutedStorages;
+import tocsin.server.teams.TeamConfigs;
 import tocsin.storage.ha.HaSettings;
 import tocsin.storage.local.StoreSettings;
 import tocsin.storage.replication.ReplicationSettings;
@@ -99,6 +100,9 @@ final class SimSetup {
 
     /// Whether a member has the flag `--web.enable-config-api`.
     boolean hasTenants;
+
+    /// The further sources of teams' configuration that a member, by name, has.
+    BiConsumer<String, TeamConfigs> teamSources = (_, _) -> {};
 
     /// What a client does as soon as a member listens, before the member evaluates and notifies.
     FirstRequest firstRequest = _ -> {};

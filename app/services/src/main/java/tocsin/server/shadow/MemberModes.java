@@ -44,6 +44,8 @@ public final class MemberModes implements Peers {
     /// Whether each peer was last seen in this member's mode.
     private final Map<String, Boolean> sameMode = new ConcurrentHashMap<>();
 
+    private volatile boolean leavesAll;
+
     /// Wraps a cluster view.
     ///
     /// @param supports whether this member shares a capability with a peer
@@ -150,8 +152,16 @@ public final class MemberModes implements Peers {
         return wasConnected && !isInSameMode(member) && supports.test(member, ANNOUNCES_MODE);
     }
 
+    /// Makes this member send nothing while it has a live peer, or ends that.
+    public void leaveAllToPeers(boolean leaves) {
+        leavesAll = leaves;
+    }
+
     @Override
     public boolean isStandby() {
+        if (leavesAll && live().size() > 1) {
+            return true;
+        }
         return shadow
                 && !(unreachable.getAsInt() <= 0
                         && peersInOtherMode().isEmpty()

@@ -10,6 +10,7 @@ import tocsin.rules.StorageAccess;
 record Fault(String text) implements Comparable<Fault> {
     static final Fault CLOCK = new Fault("has a wrong clock");
     static final Fault DISK = new Fault("cannot write to its disk");
+    static final Fault OBJECTS = new Fault("has not read all Kubernetes objects");
 
     /// A storage may refuse one team and serve another.
     static Fault of(StorageAccess access, String storage) {

@@ -9,6 +9,8 @@ import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.Work;
 import tocsin.server.member.rules.RulesPart;
+import tocsin.server.shadow.MemberModes;
+import tocsin.server.teams.TeamConfigs;
 import tocsin.storage.local.LocalStore;
 
 import java.time.Duration;
@@ -30,6 +32,8 @@ public final class MemberHealth {
 
     private final MeshPart mesh;
     private final LocalStore store;
+    private final TeamConfigs teams;
+    private final MemberModes modes;
     private final Environment environment;
     private final Executor threads;
     private final StorageChecks storages;
@@ -43,7 +47,15 @@ public final class MemberHealth {
     /// The faults for which this member has stepped aside; empty while it works.
     private volatile Set<Fault> reasons = Set.of();
 
-    public MemberHealth(MeshPart mesh, LocalStore store, RulesPart rules, Environment environment) {
+    public MemberHealth(
+            MeshPart mesh,
+            LocalStore store,
+            RulesPart rules,
+            TeamConfigs teams,
+            MemberModes modes,
+            Environment environment) {
+        this.teams = teams;
+        this.modes = modes;
         this.mesh = mesh;
         this.store = store;
         this.environment = environment;
@@ -51,6 +63,10 @@ public final class MemberHealth {
         storages = new StorageChecks(rules, environment, threads);
         peers = mesh.channel(MeshPart.FAULT_REPORTS, Lane.BULK);
         peers.ifPresent(channel -> channel.serve(this::reply));
+        if (peers.isPresent() && !teams.isComplete()) {
+            // Stored alerts are due as soon as the pipeline starts, before the first check.
+            stepAside(true, Set.of(Fault.OBJECTS));
+        }
     }
 
     /// Begins to watch. Call it once the member evaluates and sends.
@@ -80,7 +96,17 @@ public final class MemberHealth {
             faults.add(Fault.CLOCK);
         }
         diskError().ifPresent(_ -> faults.add(Fault.DISK));
+        if (!teams.isComplete()) {
+            faults.add(Fault.OBJECTS);
+        }
         return faults;
+    }
+
+    /// A member that has stepped aside only comes last. That is not enough without the teams'
+    /// routes: it has groups that no peer has, and would send those to the root's receiver.
+    private void stepAside(boolean aside, Set<Fault> faults) {
+        modes.leaveAllToPeers(faults.contains(Fault.OBJECTS));
+        mesh.replication().stepAside(aside);
     }
 
     private void run(PeerChannel channel) {
@@ -111,7 +137,7 @@ public final class MemberHealth {
         policy.update(faults, replies, environment.monotonicNanos());
         report = new Report(!policy.isAside(), faults);
         reasons = !policy.isAside() ? Set.of() : faults.isEmpty() ? reasons : faults;
-        mesh.replication().stepAside(policy.isAside());
+        stepAside(policy.isAside(), reasons);
         if (policy.isAside() && !wasAside) {
             LOG.atWarn()
                     .addKeyValue("reason", "this member " + describe(faults))
@@ -151,7 +177,7 @@ public final class MemberHealth {
     /// outage that both have.
     private Report compareWith(Report peer) throws InterruptedException {
         var asked = new TreeSet<>(peer.faults());
-        asked.removeAll(Set.of(Fault.CLOCK, Fault.DISK));
+        asked.removeAll(Set.of(Fault.CLOCK, Fault.DISK, Fault.OBJECTS));
         var faults = new TreeSet<>(report.faults());
         faults.removeAll(peer.faults());
         faults.addAll(storages.shared(asked));

@@ -11,6 +11,7 @@ import java.util.Set;
 /// | State | Event | Next |
 /// |---|---|---|
 /// | working | for [#CONFIRM_AFTER], a working peer has had only some of its faults, or none | aside |
+/// | working | it lacks Kubernetes objects, and such a peer has them | aside |
 /// | aside | no working peer is left without a fault that this member lacks | working |
 /// | aside | it has had no fault for a while | working |
 ///
@@ -50,6 +51,10 @@ final class StepAsidePolicy {
             returnedAt = OptionalLong.of(now);
         } else if (noWorse.stream().allMatch(own::equals)) {
             worseSince = OptionalLong.empty();
+        } else if (own.contains(Fault.OBJECTS)
+                && noWorse.stream().anyMatch(peer -> !peer.contains(Fault.OBJECTS))) {
+            // A member has this fault from its start, so there is nothing for peers to notice.
+            stepAside(now);
         } else if (now - worseSince.orElse(now) < CONFIRM_AFTER.toNanos()) {
             worseSince = OptionalLong.of(worseSince.orElse(now));
         } else {
