@@ -105,30 +105,6 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'tocsin_rule_sources_over_limit{job="tocsin", instance="healthy"}', values: 0x60}
-      - {series: 'tocsin_rule_sources_over_limit{job="tocsin", instance="failing"}', values: 0x9 1x50}
-    alert_rule_test:
-      - {alertname: TocsinTooManySources, eval_time: 14m, exp_alerts: []}
-      - alertname: TocsinTooManySources
-        eval_time: 21m
-        exp_alerts:
-          - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing does not evaluate rules for some sources.", runbook: "/runbooks#tocsintoomanysources"}
-
-  - interval: 1m
-    input_series:
-      - {series: 'tocsin_source_problems{job="tocsin", instance="failing", kind="excluded"}', values: 0x60}
-      - {series: 'tocsin_source_problems{job="tocsin", instance="failing", kind="unlabelled"}', values: 0x9 1x50}
-    alert_rule_test:
-      - {alertname: TocsinSeriesWithoutSource, eval_time: 24m, exp_alerts: []}
-      - alertname: TocsinSeriesWithoutSource
-        eval_time: 31m
-        exp_alerts:
-          - exp_labels: {job: tocsin, kind: unlabelled, severity: warning}
-            exp_annotations: {summary: "Rules may miss some series, whose source is unlabelled.", runbook: "/runbooks#tocsinserieswithoutsource"}
-
-  - interval: 1m
-    input_series:
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="healthy", config="rules"}', values: 0x60}
       - {series: 'tocsin_cluster_config_mismatch_peers{job="tocsin", instance="failing", config="rules"}', values: 0x9 1x50}
     alert_rule_test:
@@ -282,26 +258,6 @@ tests:
     alert_rule_test:
       - {alertname: TocsinHeartbeat, eval_time: 10m, exp_alerts: [{exp_labels: {severity: none}}]}
       - {alertname: TocsinHeartbeat, eval_time: 20m, exp_alerts: []}
-
-  - interval: 1m
-    input_series:
-      - {series: 'tocsin_team_documents_rejected{job="tocsin", instance="a", scope="shop"}', values: _x10 1x50}
-      - {series: 'tocsin_team_documents_rejected{job="tocsin", instance="b", scope="shop"}', values: _x10 1x50}
-      - {series: 'tocsin_team_limit_reached_total{job="tocsin", instance="a", scope="bank", limit="max_series"}', values: 5x60}
-      - {series: 'tocsin_team_limit_reached_total{job="tocsin", instance="a", scope="shop", limit="max_series"}', values: 0x19 1+1x40}
-    alert_rule_test:
-      - {alertname: TocsinTeamConfigRejected, eval_time: 14m, exp_alerts: []}
-      - alertname: TocsinTeamConfigRejected
-        eval_time: 16m
-        exp_alerts:
-          - exp_labels: {job: tocsin, scope: shop, severity: warning}
-            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "/runbooks#tocsinteamconfigrejected"}
-      - {alertname: TocsinTeamLimitReached, eval_time: 19m, exp_alerts: []}
-      - alertname: TocsinTeamLimitReached
-        eval_time: 21m
-        exp_alerts:
-          - exp_labels: {job: tocsin, scope: shop, limit: max_series, severity: warning}
-            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "/runbooks#tocsinteamlimitreached"}
 
   - interval: 1m
     input_series:

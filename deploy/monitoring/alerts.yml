@@ -64,22 +64,6 @@ groups:
           summary: "{{ $labels.instance }} has an invalid configuration or rule file."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinreloadfailed'
 
-      - alert: TocsinTooManySources
-        expr: tocsin_rule_sources_over_limit{job="tocsin"} > 0
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.instance }} does not evaluate rules for some sources."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsintoomanysources'
-
-      - alert: TocsinSeriesWithoutSource
-        expr: max without (instance, pod) (tocsin_source_problems{job="tocsin"}) > 0
-        for: 15m
-        labels: {severity: warning}
-        annotations:
-          summary: "Rules may miss some series, whose source is {{ $labels.kind }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinserieswithoutsource'
-
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
         for: 20m
@@ -155,21 +139,6 @@ groups:
         annotations:
           summary: "A change of the configuration has left firing alerts without any integration."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinalertsleftwithoutintegration'
-
-      - alert: TocsinTeamConfigRejected
-        expr: max without (instance, pod) (tocsin_team_documents_rejected{job="tocsin"}) > 0
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "Rules or routes of {{ or $labels.scope \"a team\" }} were rejected."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinteamconfigrejected'
-
-      - alert: TocsinTeamLimitReached
-        expr: sum without (instance, pod) (increase(tocsin_team_limit_reached_total{job="tocsin"}[10m])) > 0
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.scope }} has reached its limit {{ $labels.limit }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}/runbooks{{ end }}#tocsinteamlimitreached'
 
       - alert: TocsinMemoryNearLimit
         expr: |

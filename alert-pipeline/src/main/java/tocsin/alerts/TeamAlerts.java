@@ -1,6 +1,7 @@
 package tocsin.alerts;
 
 import tocsin.alert.Alert;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 
@@ -57,7 +58,7 @@ final class TeamAlerts {
     }
 
     void added(Tracked entry) {
-        if (!label.isEmpty()) {
+        if (!label.isEmpty() && !isExempt(entry.alert())) {
             entry.alert()
                     .labels()
                     .find(label)
@@ -82,7 +83,7 @@ final class TeamAlerts {
         followLabel();
         String team = quotas.limitedTeam(alert.labels(), Limit.ALERTS).orElse(null);
         Tally tally = team == null ? null : teams.get(team);
-        if (team == null || tally == null) {
+        if (team == null || tally == null || isExempt(alert)) {
             return Optional.empty();
         }
         long limit = quotas.limitsOf(team).of(Limit.ALERTS);
@@ -92,10 +93,18 @@ final class TeamAlerts {
                         && tally.alerts.size()
                                 >= AlertLimits.maxStored(
                                         Math.clamp(limit, 0, Integer.MAX_VALUE)))) {
+            if (fires) {
+                quotas.lost(team, alert.labels());
+            }
             return Optional.of(quotas.refuse(team, Limit.ALERTS));
         }
         tally.firing += fires ? 1 : 0;
         return Optional.empty();
+    }
+
+    /// An alarm must get past a full limit to report it, and must not take the place of an alert.
+    private static boolean isExempt(Alert alert) {
+        return AlarmLabels.isAlarm(alert.labels());
     }
 
     private static boolean isFull(Tally tally, long limit, Instant now) {
@@ -112,7 +121,7 @@ final class TeamAlerts {
     /// A resolution makes room at once, so that one request can replace alerts.
     void resolved(Alert alert) {
         Tally tally = label.isEmpty() ? null : teams.get(alert.labels().get(label));
-        if (tally != null) {
+        if (tally != null && !isExempt(alert)) {
             tally.firing--;
         }
     }

@@ -32,6 +32,9 @@ public interface Quotas {
     /// Records that a limit has refused or delayed something.
     void reached(String team, Limit limit);
 
+    /// Records a firing alert that [Limit#ALERTS] has refused.
+    default void lost(String team, Labels alert) {}
+
     /// The team of an alert or series, if it has one and that has this limit.
     default Optional<String> limitedTeam(Labels labels, Limit limit) {
         String label = label();

@@ -5,7 +5,9 @@ import com.google.common.cache.CacheBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.alert.internal.Severity;
 import tocsin.config.Scopes;
+import tocsin.labels.Labels;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
 import tocsin.quota.Quotas;
@@ -13,9 +15,12 @@ import tocsin.quota.Quotas;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The limits in `tocsin.yml`, and how often this member has enforced each.
 public final class TeamQuotas implements Quotas {
@@ -24,15 +29,34 @@ public final class TeamQuotas implements Quotas {
     /// Any label value is a team, so their number has no other bound.
     private static final int MAX_RECORDS = 10_000;
 
-    /// A limit that is reached again within this time is not logged again.
+    private static final int MAX_LOSING_TEAMS = 1_000;
+
+    /// The refused alerts of one team that are remembered, each with another name or severity.
+    private static final int MAX_LOST = 10;
+
+    /// A limit counts as reached for this long, and is not logged again meanwhile.
     private static final Duration QUIET = Duration.ofMinutes(10);
+
+    private static final Comparator<Lost> URGENT_FIRST =
+            Comparator.comparing(
+                    each -> Severity.of(each.alert()),
+                    Comparator.comparing((Severity level) -> !level.isUrgent())
+                            .thenComparing(Comparator.naturalOrder()));
 
     private final Supplier<Scopes> scopes;
     private final InstantSource clock;
     private final Map<Key, Reached> reached =
             CacheBuilder.newBuilder().maximumSize(MAX_RECORDS).<Key, Reached>build().asMap();
+    private final Map<String, List<Lost>> lost =
+            CacheBuilder.newBuilder()
+                    .maximumSize(MAX_LOSING_TEAMS)
+                    .<String, List<Lost>>build()
+                    .asMap();
 
-    private record Key(String team, Limit limit) {}
+    /// One limit of one team.
+    public record Key(String team, Limit limit) {}
+
+    private record Lost(Labels alert, Instant at) {}
 
     /// How often a limit has refused or delayed something, and when it last did.
     public record Reached(long times, Instant last) {}
@@ -66,6 +90,48 @@ public final class TeamQuotas implements Quotas {
                 new Key(team, limit),
                 new Reached(1, clock.instant()),
                 (before, now) -> new Reached(before.times() + 1, now.last()));
+    }
+
+    @Override
+    public void lost(String team, Labels alert) {
+        Instant now = clock.instant();
+        lost.merge(
+                team,
+                List.of(new Lost(alert, now)),
+                (before, added) ->
+                        Stream.concat(
+                                        added.stream(),
+                                        before.stream()
+                                                .filter(each ->
+                                                        isRecent(each.at())
+                                                                && !isAlike(each.alert(), alert)))
+                                .sorted(URGENT_FIRST)
+                                .limit(MAX_LOST)
+                                .toList());
+    }
+
+    private static boolean isAlike(Labels one, Labels other) {
+        return one.get(Labels.ALERT_NAME).equals(other.get(Labels.ALERT_NAME))
+                && Severity.of(one) == Severity.of(other);
+    }
+
+    private boolean isRecent(Instant at) {
+        return at.plus(QUIET).isAfter(clock.instant());
+    }
+
+    /// The limits that were reached in the last ten minutes.
+    public List<Key> recentlyReached() {
+        return reached.entrySet().stream()
+                .filter(each -> isRecent(each.getValue().last()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// The most urgent alerts of a team that were refused in the last ten minutes.
+    public Stream<Labels> recentlyLost(String team) {
+        return lost.getOrDefault(team, List.of()).stream()
+                .filter(each -> isRecent(each.at()))
+                .map(Lost::alert);
     }
 
     /// The record of a limit; empty if it was never reached.

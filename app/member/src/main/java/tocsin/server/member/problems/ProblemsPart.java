@@ -28,7 +28,7 @@ import tocsin.server.member.samples.StorePart;
 import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.member.sources.StoppedSenders;
 import tocsin.server.shadow.ShadowMode;
-import tocsin.server.teams.TeamStatus;
+import tocsin.server.teams.TeamQuotas;
 
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class ProblemsPart {
             OnCallPart onCall,
             RulesPart rules,
             SourcesPart sources,
-            TeamStatus teams,
+            TeamQuotas quotas,
             MemberHealth health,
             Absences absences) {}
 
@@ -164,7 +164,13 @@ public final class ProblemsPart {
                 new LostPeers(with.mesh(), with.absences(), !settings.cluster().peers().isEmpty()),
                 new MachineFaults(with.mesh(), with.health()),
                 new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
+                unlessReportedByRules(new TeamProblems(with.config().teams(), with.quotas())),
+                unlessReportedByRules(_ -> with.sources().problems()),
                 _ -> loop.ask(with.onCall()::problems).get());
+    }
+
+    private Detector unlessReportedByRules(Detector detector) {
+        return new ReportedByRules(detector, with.pipeline(), with.config());
     }
 
     private List<Detector> advice() {
@@ -185,19 +191,7 @@ public final class ProblemsPart {
                         with.pipeline().modes()::mix,
                         "Run all members in the same mode."),
                 new NoMajority(with.mesh(), with.mesh().cluster(loop)),
-                _ -> configurations().stream().toList(),
-                _ -> with.sources().problems(),
-                _ ->
-                        with.teams().rejections(Optional.empty()).stream()
-                                .map(each ->
-                                        Problem.quiet(
-                                                        ProblemKind.TEAM_CONFIG_REJECTED,
-                                                        "A rejected team configuration is not in"
-                                                                + " force: "
-                                                                + each.id(),
-                                                        "The Teams page has the errors.")
-                                                .ownedBy(each.owner()))
-                                .toList());
+                _ -> configurations().stream().toList());
     }
 
     private Optional<Problem> configurations() {
