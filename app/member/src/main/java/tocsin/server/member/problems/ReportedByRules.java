@@ -49,11 +49,11 @@ record ReportedByRules(Detector detector, PipelinePart pipeline, ActiveConfigura
         return pipeline.loop().ask(() -> pipeline.pipeline().views().candidates(name)).join();
     }
 
-    /// The alarm itself has the advice as its description.
+    /// The description of the alarm itself ends with the advice.
     private static boolean reports(Alert alert, Problem problem, Instant now) {
         return alert.name().equals(problem.kind().alarmName())
                 && !alert.isResolved(now)
-                && !alert.annotations().get("description").equals(problem.advice())
+                && !alert.annotations().get("description").endsWith(problem.advice())
                 && CAUSE.getOrDefault(problem.kind(), List.of()).stream()
                         .allMatch(name ->
                                 alert.labels().get(name).equals(problem.subject().get(name)));
