@@ -126,8 +126,7 @@ final class PendingNotification {
                 DeferredPlan.of(
                         waiting.get(),
                         alert -> filter.eligibility(alert) instanceof Eligibility.Muted,
-                        store.outbox().of(key),
-                        now));
+                        store.outbox().of(key)));
     }
 
     /// Adds resolved alerts that must still be sent as firing.

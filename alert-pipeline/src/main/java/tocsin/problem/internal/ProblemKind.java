@@ -34,7 +34,10 @@ public enum ProblemKind {
     RELOAD_FAILED(Level.CRITICAL, "status", Alarm.after(10, "TocsinReloadRefused", Origin.MEMBER)),
     CONFIG_INVALID(Level.CRITICAL, "status", Alarm.released("TocsinConfigInvalid", Origin.MEMBER)),
     RULE_FILE_INVALID(Level.CRITICAL, "rules"),
-    TOO_MANY_SOURCES(Level.CRITICAL, "rules"),
+    TOO_MANY_SOURCES(
+            Level.CRITICAL, "rules", Alarm.after(10, "TocsinTooManySources", Origin.MEMBER)),
+    TEAM_LIMIT_REACHED(
+            Level.CRITICAL, "teams", Alarm.after(3, "TocsinTeamLimitReached", Origin.MEMBER)),
     DISK_FAILING(Level.CRITICAL, "cluster", Alarm.after(1, "TocsinDiskFailing", Origin.MEMBER)),
     MEMBER_CUT_OFF(
             Level.CRITICAL, "cluster", Alarm.released("TocsinMemberCutOff", Origin.DETECTOR)),
@@ -59,9 +62,11 @@ public enum ProblemKind {
     CPU_SHORTAGE(Level.WARNING, "status"),
     LOOP_STALLED(Level.WARNING, "status"),
     MIXED_MODES(Level.WARNING, "cluster"),
-    SERIES_WITHOUT_SOURCE(Level.WARNING, "sources"),
+    SERIES_WITHOUT_SOURCE(
+            Level.WARNING, "sources", Alarm.after(20, "TocsinSeriesWithoutSource", Origin.MEMBER)),
     TEAMS_OPEN(Level.WARNING, "teams"),
-    TEAM_CONFIG_REJECTED(Level.WARNING, "teams"),
+    TEAM_CONFIG_REJECTED(
+            Level.WARNING, "teams", Alarm.after(10, "TocsinTeamConfigRejected", Origin.MEMBER)),
     SHADOW_RULES(Level.WARNING, "shadow/rules"),
     CROSS_SITE_WRITE(Level.WARNING, "banner"),
     CONFIG_WARNING(Level.WARNING, "banner"),

@@ -35,6 +35,8 @@ record AlarmRows(
         return switch (problem.kind()) {
             case RELOAD_FAILED, CONFIG_INVALID, OVERLOADED -> false;
             case RECEIVER_FAILING, PAGING_FAILED -> problem.lost().isEmpty() || hasLostPage;
+            case TEAM_CONFIG_REJECTED, SERIES_WITHOUT_SOURCE -> false;
+            case TEAM_LIMIT_REACHED -> hasLostPage;
             case ALERTS_UNROUTED ->
                     problem.lost().stream()
                             .anyMatch(each -> Severity.of(each) == Severity.CRITICAL);

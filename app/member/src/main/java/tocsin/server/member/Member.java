@@ -125,7 +125,9 @@ public final class Member {
                         settings.externalUrl(),
                         environment);
         windows = new RuleWindows(store.store().retention(), queries, storages);
-        health = new MemberHealth(mesh, store.store(), rules, environment);
+        health =
+                new MemberHealth(
+                        mesh, store.store(), rules, config.teams(), pipeline.modes(), environment);
         if (!settings.shadowMode()) {
             mesh.channel(Alertmanagers.RELAY_CAPABILITY, Lane.BULK)
                     .ifPresent(environment.outputs()::relayAlertsThrough);
@@ -141,8 +143,17 @@ public final class Member {
         problems =
                 new ProblemsPart(
                         new ProblemsPart.Joined(
-                                config, store, mesh, ingestion, pipeline, onCall, rules, sources,
-                                teams, health, absences),
+                                config,
+                                store,
+                                mesh,
+                                ingestion,
+                                pipeline,
+                                onCall,
+                                rules,
+                                sources,
+                                teams.quotas(),
+                                health,
+                                absences),
                         alarms,
                         settings,
                         environment);

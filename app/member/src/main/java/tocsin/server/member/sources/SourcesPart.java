@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterView;
 import tocsin.config.Storages;
+import tocsin.config.internal.SourceProblem;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -253,10 +254,15 @@ public final class SourcesPart {
     /// The senders whose series no rule reads.
     public List<Problem> problems() {
         var found = new ArrayList<Problem>();
+        boolean hasLiveRules =
+                searched.filter(last -> !last.config().liveRules().isEmpty()).isPresent();
+        Problem.State state = hasLiveRules ? Problem.State.FIRING : Problem.State.QUIET;
         if (!overLimit().isEmpty()) {
             found.add(
-                    Problem.quiet(
+                    new Problem(
                             ProblemKind.TOO_MANY_SOURCES,
+                            Labels.EMPTY,
+                            state,
                             "Rules are not evaluated for %d source%s beyond max_sources: %s"
                                     .formatted(
                                             overLimit().size(),
@@ -265,13 +271,21 @@ public final class SourcesPart {
                                                     overLimit().stream().map(Labels::toString))),
                             "Raise max_sources, or exclude them."));
         }
-        if (!problems.current().isEmpty()) {
-            found.add(
-                    Problem.quiet(
-                            ProblemKind.SERIES_WITHOUT_SOURCE,
-                            "Some series belong to no source, or to an uncertain one",
-                            "`tocsin sources` has examples."));
-        }
+        problems.current().stream()
+                .map(SourceProblem::kind)
+                .distinct()
+                .forEach(kind ->
+                        found.add(
+                                new Problem(
+                                        ProblemKind.SERIES_WITHOUT_SOURCE,
+                                        Labels.of("kind", kind.label()),
+                                        // The user has chosen to exclude a source.
+                                        kind == SourceProblem.Kind.EXCLUDED
+                                                ? Problem.State.QUIET
+                                                : state,
+                                        "Some series belong to no source, or to an uncertain one: "
+                                                + kind.label(),
+                                        "`tocsin sources` has examples.")));
         return found;
     }
 
