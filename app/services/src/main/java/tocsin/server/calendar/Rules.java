@@ -2,6 +2,7 @@ package tocsin.server.calendar;
 
 import net.fortuna.ical4j.model.Recur;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -25,6 +26,9 @@ final class Rules {
 
     private static final Pattern TOO_FREQUENT =
             Pattern.compile("FREQ=(SECONDLY|MINUTELY)|BY(SECOND|MINUTE)=[^;]*,");
+
+    /// The calendar's zone may be this far from the schedule's.
+    private static final Duration NEARBY_ZONE = Duration.ofHours(3);
 
     private final ZoneId location;
     private int steps;
@@ -83,13 +87,15 @@ final class Rules {
 
     private Instant last(Time start, Time until) {
         if (start.isDate()) {
-            // Like other readers, never go past the date as it is written.
+            // Outlook writes the last day's midnight in UTC, which east of UTC is on the day
+            // before. Any other time never leads past the date as it is written.
             LocalDate day = until.day(location);
-            return start.at(
-                            day.isAfter(until.wall().toLocalDate())
-                                    ? until.wall()
-                                    : day.atStartOfDay())
-                    .instant();
+            Duration fromMidnight =
+                    Duration.between(day.atStartOfDay(location).toInstant(), until.instant());
+            boolean isMeant =
+                    !day.isAfter(until.wall().toLocalDate())
+                            || fromMidnight.abs().compareTo(NEARBY_ZONE) <= 0;
+            return start.at(isMeant ? day.atStartOfDay() : until.wall()).instant();
         }
         return until.isDate()
                 ? start.at(until.wall().with(LocalTime.MAX)).instant()

@@ -105,6 +105,31 @@ final class CalendarReaderTest {
                 .isEqualTo(content);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Europe/Berlin, 20270303T230000Z",
+        "Europe/London, 20270303T230000Z",
+        "Asia/Kolkata, 20270303T183000Z",
+        "Pacific/Auckland, 20270303T110000Z",
+        "America/New_York, 20270304T050000Z",
+        "America/New_York, 20270304T000000Z",
+        "Europe/Berlin, 20270304T120000Z",
+        "Europe/Berlin, 20270304T225959Z",
+        "Europe/Berlin, 20270304T235959Z",
+        "Pacific/Auckland, 20270304T235959Z",
+        "Asia/Tokyo, 20270304"
+    })
+    void anAllDaySeriesEndsWithItsLastDay(ZoneId zone, String until) throws IOException {
+        String series = event("DTSTART;VALUE=DATE:20270302|RRULE:FREQ=DAILY;UNTIL=" + until);
+        byte[] file =
+                ("BEGIN:VCALENDAR|" + series + "END:VCALENDAR")
+                        .replace('|', '\n')
+                        .getBytes(StandardCharsets.UTF_8);
+        assertThat(CalendarReader.read(file, zone, FROM, FROM.plus(Duration.ofDays(60))).events())
+                .map(each -> each.startsAt().atZone(zone).getDayOfMonth())
+                .containsExactly(2, 3, 4);
+    }
+
     @Test
     void changedOccurrencesCountBeforeTheirSeriesAndWithoutOne() throws IOException {
         String file =
