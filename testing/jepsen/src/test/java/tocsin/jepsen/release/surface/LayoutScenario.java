@@ -106,7 +106,7 @@ final class LayoutScenario {
         awaitDeliveries(7);
     }
 
-    /// Three of the seven integrations send the resolution.
+    /// Six of the seven integrations send the resolution.
     private void silenceAndResolve() {
         Instant now = Instant.now();
         member.json(
@@ -118,7 +118,7 @@ final class LayoutScenario {
                         .formatted(now, now.plus(Duration.ofHours(1))));
         member.json(
                 "POST /api/v2/alerts", ALERT.formatted(", \"endsAt\": \"2020-01-01T01:00:00Z\""));
-        awaitDeliveries(7 + 3);
+        awaitDeliveries(7 + 6);
         // Any other resolution would be sent by the next flush.
         Waiting.pause(Duration.ofSeconds(2));
     }
