@@ -39,7 +39,7 @@ final class ProblemScenario {
         member.json(
                 "POST /api/v2/alerts",
                 """
-                [{"labels": {"alertname": "Rejected"}, "endsAt": "{end}"},
+                [{"labels": {"alertname": "Rejected", "severity": "error"}, "endsAt": "{end}"},
                  {"labels": {"alertname": "Unrouted", "severity": "critical"}, "endsAt": "{end}"},
                  {"labels": {"alertname": "Forgotten", "severity": "critical", "site": "closed"}, "endsAt": "{end}"}]
                 """);
