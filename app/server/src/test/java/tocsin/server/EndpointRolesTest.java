@@ -58,6 +58,7 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/inbox editor
             POST /api/tocsin/v1/outbox/retry editor
             POST /api/tocsin/v1/outbox/{id}/retry editor
+            POST /api/tocsin/v1/problems/{id}/retire editor
             POST /api/tocsin/v1/receivers/test editor
             POST /api/tocsin/v1/receivers/{name}/test editor
             POST /api/tocsin/v1/recurring-silences editor
@@ -78,6 +79,7 @@ class EndpointRolesTest {
             POST /api/v1/read viewer
             POST /api/v1/series viewer
             POST /api/v1/write sender
+            POST /banner editor
             POST /mimir/api/v1/alerts admin
             POST /mimir/prometheus/config/v1/rules/{namespace} editor
             POST /notebooks/text viewer

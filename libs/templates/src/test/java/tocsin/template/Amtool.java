@@ -17,7 +17,9 @@ final class Amtool {
         this.folder = folder;
         for (String name : List.of("default.tmpl", "email.tmpl")) {
             try (var in = GoTemplates.class.getResourceAsStream(name)) {
-                Files.write(folder.resolve(name), in.readAllBytes());
+                // Go lacks this method, which changes only the annotations of Tocsin's alarms.
+                String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                Files.writeString(folder.resolve(name), text.replace(".WithoutRepetitions", ""));
             }
         }
         Files.writeString(folder.resolve("data.json"), AmtoolTest.resource("data.json"));

@@ -44,11 +44,16 @@ public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
                 .toList();
     }
 
+    /// Whether a type of integration is a pager or a phone.
+    public static boolean isPager(String type) {
+        return PAGERS.contains(type);
+    }
+
     /// Whether a receiver is a pager or a phone, or has escalation steps.
     boolean pages(String receiver) {
         List<String> types = reach.integrations(receiver);
         return !reach.steps(receiver).isEmpty()
-                || types.stream().anyMatch(PAGERS::contains)
+                || types.stream().anyMatch(Audience::isPager)
                 || (types.contains(WEBHOOK) && PAGER_NAME.matcher(receiver).find());
     }
 

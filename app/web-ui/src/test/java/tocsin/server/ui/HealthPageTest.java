@@ -1,5 +1,7 @@
 package tocsin.server.ui;
 
+import java.net.http.HttpResponse;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
@@ -57,8 +59,12 @@ class HealthPageTest {
         list(absence.problem(kind, Problem.State.FIRING, "Check it."), Optional.of(absence));
 
         assertThat(site.get("/banner").body()).contains("value=\"" + absence.id() + "\">Retire");
-        assertThat(site.post("/banner", "id=" + absence.id()).body())
+        assertThat(retire(absence).body())
                 .contains("Retired: &lt;eu&gt; is gone", "No problems found");
-        assertThat(site.post("/banner", "id=" + absence.id()).statusCode()).isEqualTo(404);
+        assertThat(retire(absence).statusCode()).isEqualTo(404);
+    }
+
+    private HttpResponse<String> retire(Absence absence) throws Exception {
+        return site.post("/banner", "id=" + absence.id(), "Sec-Fetch-Site", "same-origin");
     }
 }

@@ -1,5 +1,7 @@
 package tocsin.server.cli.routingtest;
 
+import tocsin.pipeline.internal.problem.Audience;
+
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
@@ -71,10 +73,16 @@ public final class RoutingTest implements Onward {
                         .map(Integration::effectiveMuteAction)
                         .max(Comparator.naturalOrder())
                         .orElse(MuteAction.SEND_RESOLVED_WHEN_MUTED);
+        // Where an alarm goes depends on which receivers page.
+        String type =
+                configured.stream()
+                        .map(Integration::name)
+                        .max(Comparator.comparing(Audience::isPager))
+                        .orElse("any");
         return new Receiver(
                 receiver.name(),
                 receiver.labels(),
-                List.of(new Integration("any", 0, sendResolved, false, muteAction, 0, notifier)));
+                List.of(new Integration(type, 0, sendResolved, false, muteAction, 0, notifier)));
     }
 
     /// Creates the test's silences.
