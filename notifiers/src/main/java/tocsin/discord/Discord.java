@@ -1,9 +1,12 @@
 package tocsin.discord;
 
+import tocsin.http.Answer;
+import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
+import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
@@ -25,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Posts one embed to a Discord webhook.
 record Discord(
@@ -41,6 +45,7 @@ record Discord(
     private static final TextLimit MESSAGE = new TextLimit(4096, Unit.CHARACTERS);
     private static final TextLimit CONTENT = new TextLimit(2000, Unit.CHARACTERS);
     private static final int USERNAME_RUNES = 80;
+    private static final Pattern FROM_VERSION_8 = Pattern.compile("/v([89]|\\d{2,})/");
     private static final int RED = 0x992D22;
     private static final int GREEN = 0x2ECC71;
 
@@ -109,6 +114,18 @@ record Discord(
                         .bytes();
         // Without this parameter, Discord reports success before it has saved the message.
         URI webhook = Urls.withDefault(Urls.of(url), "wait", "true");
-        return sender.deliver(Request.json(webhook, body, Duration.ZERO));
+        Answer response = sender.send(Request.json(webhook, body, Duration.ZERO));
+        return Answers.judge(
+                isInMilliseconds(webhook, response)
+                        ? response.withRetryAfter(response.retryAfter().dividedBy(1000))
+                        : response);
+    }
+
+    /// Before version 8, which an address without a version gets, Discord's own `Retry-After` is in
+    /// milliseconds. The block of an IP address has no `retry_after`, and is always in seconds.
+    private static boolean isInMilliseconds(URI webhook, Answer response) {
+        return response.retryAfter().isPositive()
+                && !FROM_VERSION_8.matcher(String.valueOf(webhook.getRawPath())).find()
+                && Json.object(response.body()).containsKey("retry_after");
     }
 }

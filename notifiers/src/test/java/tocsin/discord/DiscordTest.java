@@ -9,8 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
+import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 
+import java.time.Duration;
 import java.util.Map;
 
 final class DiscordTest {
@@ -57,6 +59,25 @@ final class DiscordTest {
                             "{webhook_url: '" + sink.url() + configured + "'}")
                     .send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().target()).isEqualTo(requested);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/api/webhooks/1/t, '{\"retry_after\": 300}', PT0.3S",
+        "/api/v6/webhooks/1/t, '{\"retry_after\": 0.3}', PT0.3S",
+        "/api/v10/webhooks/1/t, '{\"retry_after\": 300}', PT5M",
+        "/api/webhooks/1/t, error code: 1015, PT5M"
+    })
+    void theUnitOfRetryAfterDependsOnTheVersion(String path, String body, Duration pause)
+            throws InterruptedException {
+        try (var sink = new Sink(Sink.reply(429, "Retry-After: 300\r\n", body))) {
+            assertThat(
+                            notifier(sink.url() + path)
+                                    .send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOfSatisfying(
+                            Delivery.TryLater.class,
+                            later -> assertThat(later.pause()).isEqualTo(pause));
         }
     }
 

@@ -35,6 +35,11 @@ public record Answer(
         this(status, contentType, whole, retryAfter, broken, Map.of());
     }
 
+    /// A copy with another `Retry-After` delay.
+    public Answer withRetryAfter(Duration delay) {
+        return new Answer(status, contentType, whole, delay, broken, headers);
+    }
+
     /// Whether the status is 2xx.
     public boolean isSuccess() {
         return status / 100 == 2;

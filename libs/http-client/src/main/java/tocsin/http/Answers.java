@@ -76,6 +76,8 @@ public final class Answers {
         return switch (trouble) {
             case UnsendableException unsendable ->
                     new Refused(Reason.OTHER, String.valueOf(unsendable.getMessage()));
+            case LoginPages.LoginRequiredException login ->
+                    new Refused(Reason.AUTH_ERROR, String.valueOf(login.getMessage()));
             case SocketTimeoutException _ ->
                     new TryLater(
                             Duration.ZERO,

@@ -201,8 +201,19 @@ public final class HttpSender {
     /// Sends a request and reads the response. If the server accepts the request and redirects to a
     /// result page, that page is the response. This applies to a 303, and to a 302 whose target
     /// only supports `GET`.
+    ///
+    /// @throws IOException also if the request leads to a login page
     public Answer send(Request request) throws IOException, InterruptedException {
-        return response(exchange(request, Purpose.NOTIFICATION));
+        Exchange.Raw raw = exchange(request, Purpose.NOTIFICATION);
+        if (LoginPages.isLogin(raw)) {
+            throw loginRequired();
+        }
+        return response(raw);
+    }
+
+    private IOException loginRequired() {
+        tokens.ifPresent(OAuth2Tokens::forget);
+        return new LoginPages.LoginRequiredException();
     }
 
     /// The timeouts and redirect handling of one exchange.
@@ -282,6 +293,9 @@ public final class HttpSender {
         Optional<URI> location = location(hop.request().url(), response);
         if (location.isEmpty()) {
             return response;
+        }
+        if (policy.fetchesResultPage() && LoginPages.isLogin(hop.request().url(), location.get())) {
+            throw loginRequired();
         }
         Hop next = hop.to(location.get());
         if (hop.request().method().equals("GET")) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
+import tocsin.notify.Delivery;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -235,6 +236,48 @@ final class HttpSenderTest {
         try (var sink = new Sink(redirect(redirect), Sink.text(error, ""), Sink.text(200, ""))) {
             assertThat(send("{}", sink.url()).status()).isEqualTo(error);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "302, /login?next=%2Fpager",
+        "303, /oauth2/start?rd=https://public.example/pager?team=a",
+        "307, /authorize?client_id=1&redirect_uri=x",
+        "302, /sso?SAMLRequest=fZ"
+    })
+    void aRedirectToALoginIsARefusalAndIsNotFollowed(int status, String location) throws Exception {
+        try (var sink = new Sink(Sink.reply(status, "Location: " + location + "\r\n", ""))) {
+            assertThatThrownBy(() -> send("{}", sink.url() + "/pager"))
+                    .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
+            assertThat(sink.requests()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aPageThatAsksForAPasswordIsARefusal() throws Exception {
+        Sink.Reply form =
+                Sink.reply(200, "Content-Type: text/html\r\n", "<INPUT name=p\nTYPE='password'>");
+        try (var sink = new Sink(redirect(303), form)) {
+            assertThatThrownBy(() -> send("{}", sink.url()))
+                    .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
+        }
+    }
+
+    @Test
+    void aRedirectThatKeepsTheReceiversOwnParametersIsNoLogin() throws Exception {
+        String query = "?client_id=1&redirect_uri=x&from=/pager";
+        Sink.Reply moved = Sink.reply(308, "Location: /v2" + query + "\r\n", "");
+        try (var sink = new Sink(moved, Sink.text(200, ""))) {
+            assertThat(send("{}", sink.url() + "/pager" + query).status()).isEqualTo(200);
+        }
+    }
+
+    private static void assertIsLogin(IOException failure) {
+        assertThat(Answers.trouble(failure))
+                .isInstanceOfSatisfying(
+                        Delivery.Refused.class,
+                        refused ->
+                                assertThat(refused.reason()).isEqualTo(Delivery.Reason.AUTH_ERROR));
     }
 
     private static Sink.Reply redirect(int status) {
