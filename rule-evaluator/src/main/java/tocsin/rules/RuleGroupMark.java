@@ -41,7 +41,16 @@ public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, L
     /// @param lateness how late it started
     /// @param failed the number of failed rules
     public record Tick(
-            Instant slot, String member, Duration lateness, Duration took, int failed, Kind kind) {}
+            Instant slot, String member, Duration lateness, Duration took, int failed, Kind kind) {
+        /// The stored format has no kind for a member that was cut off. Such a tick has at least
+        /// this lateness, and any other that was let go has none.
+        public static final Duration CUT_OFF_LATENESS = Duration.ofMillis(1);
+
+        /// Whether its member was cut off, and left the alerting rules to the majority.
+        public boolean wasCutOff() {
+            return kind == Kind.LET_GO && lateness.isPositive();
+        }
+    }
 
     /// Whether and when an evaluation ran.
     public enum Kind {

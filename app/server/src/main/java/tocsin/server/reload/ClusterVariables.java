@@ -5,6 +5,7 @@ import tocsin.mesh.Links;
 import tocsin.server.member.Member;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.VariableComparison;
+import tocsin.server.member.health.MemberHealth;
 
 import java.time.Duration;
 import java.util.List;
@@ -34,14 +35,14 @@ public final class ClusterVariables {
                                 new VariableComparison(
                                         mesh.replication(),
                                         loop,
-                                        new Peers(mesh),
+                                        new Peers(mesh, member.health()),
                                         mesh.isFirstStart(),
                                         reader.variables(),
                                         this::changed))
                         .join();
     }
 
-    private record Peers(MeshPart mesh) implements VariableComparison.Cluster {
+    private record Peers(MeshPart mesh, MemberHealth health) implements VariableComparison.Cluster {
         @Override
         public String self() {
             return mesh.self();
@@ -65,6 +66,11 @@ public final class ClusterVariables {
         @Override
         public boolean hasPeerWithoutExpansion() {
             return mesh.hasPeerBefore060();
+        }
+
+        @Override
+        public void lacksVariable(boolean lacks) {
+            health.setLacksVariable(lacks);
         }
     }
 

@@ -245,11 +245,13 @@ final class CatchUpPlanner {
                                 .filter(rule -> rule.state().health() == RuleHealth.ERROR)
                                 .count();
         Duration late = Duration.between(run.tick().slot(), run.started());
+        Duration least =
+                run.kind() == Kind.LET_GO ? RuleGroupMark.Tick.CUT_OFF_LATENESS : Duration.ZERO;
         unpublished.add(
                 new RuleGroupMark.Tick(
                         run.tick().slot(),
                         context.self(),
-                        late.isNegative() ? Duration.ZERO : late,
+                        Collections.max(List.of(late, least)),
                         run.took(),
                         failed,
                         run.kind()));

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Finds the environment variables in labels that differ between members. They must stay as text,
 /// or an alert would be a new one whenever its rule moves. Confined to its loop.
@@ -31,6 +33,8 @@ import java.util.function.Consumer;
 /// | none | differs | two live members have different values |
 /// | none, or differs | equal | all live members, at least two, and the absent ones have one value |
 /// | equal | differs | live members have had different values for [#LONGEST_ROLLOUT] |
+///
+/// A member on which a variable is unset or empty has no vote against those that have a value.
 ///
 /// Without a decision, a variable is expanded. It is assumed to differ if its name says so, or if a
 /// peer's release leaves it as text.
@@ -70,6 +74,9 @@ public final class VariableComparison {
 
         /// Whether a live peer's release leaves all variables in `external_labels` as text.
         boolean hasPeerWithoutExpansion();
+
+        /// Receives whether this member lacks a variable for which a live peer has a value.
+        void lacksVariable(boolean lacks);
     }
 
     /// Announces this member's variables.
@@ -100,11 +107,12 @@ public final class VariableComparison {
 
     private static Map<String, Long> digests(Map<String, Optional<String>> values) {
         var digests = new HashMap<String, Long>();
-        values.forEach((reference, value) ->
-                digests.put(
-                        reference,
-                        Configuration.hash(reference + value.map(text -> "=" + text).orElse(""))));
+        values.forEach((reference, value) -> digests.put(reference, digest(reference, value)));
         return digests;
+    }
+
+    private static long digest(String reference, Optional<String> value) {
+        return Configuration.hash(reference + value.map(text -> "=" + text).orElse(""));
     }
 
     private void check() {
@@ -154,6 +162,7 @@ public final class VariableComparison {
             }
         });
         announce(variables);
+        cluster.lacksVariable(digests.keySet().stream().anyMatch(this::lacks));
         if (!found.equals(differing)) {
             differing = Set.copyOf(found);
             listener.accept(differing);
@@ -179,7 +188,12 @@ public final class VariableComparison {
         List<String> peers = cluster.peers();
         List<Variable> ofPeers =
                 peers.stream().flatMap(peer -> announced(peer, reference).stream()).toList();
-        if (ofPeers.stream().anyMatch(variable -> variable.digest() != own)) {
+        if (lacks(reference)) {
+            return known;
+        }
+        Predicate<Variable> votes =
+                variable -> hasValue(reference, variable.digest()) == hasValue(reference, own);
+        if (ofPeers.stream().filter(votes).anyMatch(variable -> variable.digest() != own)) {
             Instant since = unequalSince.computeIfAbsent(reference, _ -> loop.now());
             boolean mayBeRollout =
                     known.isCompared() && loop.now().isBefore(since.plus(LONGEST_ROLLOUT));
@@ -188,12 +202,27 @@ public final class VariableComparison {
         unequalSince.remove(reference);
         boolean allAnswered =
                 (started || cluster.isComplete())
-                        && !peers.isEmpty()
+                        && ofPeers.stream().anyMatch(votes)
                         && ofPeers.size() == peers.size();
-        if (allAnswered && ofOthers(reference).stream().allMatch(other -> other.digest() == own)) {
+        if (allAnswered
+                && ofOthers(reference).stream()
+                        .filter(votes)
+                        .allMatch(other -> other.digest() == own)) {
             return known.afterComparison(/* differ= */ false);
         }
         return known;
+    }
+
+    private boolean lacks(String reference) {
+        return !hasValue(reference, Objects.requireNonNull(digests.get(reference)))
+                && cluster.peers().stream()
+                        .flatMap(peer -> announced(peer, reference).stream())
+                        .anyMatch(variable -> hasValue(reference, variable.digest()));
+    }
+
+    private static boolean hasValue(String reference, long digest) {
+        return digest != digest(reference, Optional.empty())
+                && digest != digest(reference, Optional.of(""));
     }
 
     private Decision decision(String reference) {

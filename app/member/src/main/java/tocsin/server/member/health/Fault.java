@@ -3,6 +3,8 @@ package tocsin.server.member.health;
 import tocsin.labels.Scope;
 import tocsin.rules.StorageAccess;
 
+import java.util.Set;
+
 /// Something that a member cannot do. It is equal on all members that have it.
 ///
 /// @param text completes "this member ...", and holds no error message or secret. Members compare
@@ -10,7 +12,11 @@ import tocsin.rules.StorageAccess;
 record Fault(String text) implements Comparable<Fault> {
     static final Fault CLOCK = new Fault("has a wrong clock");
     static final Fault DISK = new Fault("cannot write to its disk");
+    static final Fault VARIABLE = new Fault("lacks a variable that its peers have in their labels");
     static final Fault OBJECTS = new Fault("has not read all Kubernetes objects");
+
+    /// The faults that a member finds without trying a storage.
+    static final Set<Fault> OF_MEMBER = Set.of(CLOCK, DISK, VARIABLE, OBJECTS);
 
     /// A storage may refuse one team and serve another.
     static Fault of(StorageAccess access, String storage) {

@@ -47,6 +47,8 @@ public final class MemberHealth {
     /// The faults for which this member has stepped aside; empty while it works.
     private volatile Set<Fault> reasons = Set.of();
 
+    private volatile boolean lacksVariable;
+
     public MemberHealth(
             MeshPart mesh,
             LocalStore store,
@@ -75,6 +77,11 @@ public final class MemberHealth {
         peers.ifPresent(channel -> threads.execute(() -> run(channel)));
     }
 
+    /// Sets whether this member would give alerts wrong labels, because it lacks a variable.
+    public void setLacksVariable(boolean lacks) {
+        lacksVariable = lacks;
+    }
+
     /// Why this member cannot write its state or its samples, if so. Does not block.
     public Optional<String> diskError() {
         return mesh.diskError().or(store::walError);
@@ -96,6 +103,9 @@ public final class MemberHealth {
             faults.add(Fault.CLOCK);
         }
         diskError().ifPresent(_ -> faults.add(Fault.DISK));
+        if (lacksVariable) {
+            faults.add(Fault.VARIABLE);
+        }
         if (!teams.isComplete()) {
             faults.add(Fault.OBJECTS);
         }
@@ -134,7 +144,7 @@ public final class MemberHealth {
         boolean wasAside = policy.isAside();
         report = new Report(!wasAside, faults);
         List<Report> replies = faults.isEmpty() && !wasAside ? List.of() : ask(channel);
-        policy.update(faults, replies, environment.monotonicNanos());
+        policy.update(faults, withoutShared(replies, faults), environment.monotonicNanos());
         report = new Report(!policy.isAside(), faults);
         reasons = !policy.isAside() ? Set.of() : faults.isEmpty() ? reasons : faults;
         stepAside(policy.isAside(), reasons);
@@ -145,6 +155,27 @@ public final class MemberHealth {
         } else if (wasAside && !policy.isAside()) {
             LOG.atInfo().log("Evaluating rules and sending notifications again");
         }
+    }
+
+    /// A peer also reports storages that no group of this member reads. If they fail here too, they
+    /// count against neither.
+    private List<Report> withoutShared(List<Report> replies, Set<Fault> own)
+            throws InterruptedException {
+        var untried = new TreeSet<Fault>();
+        replies.forEach(reply -> untried.addAll(reply.faults()));
+        untried.removeAll(own);
+        untried.removeAll(Fault.OF_MEMBER);
+        if (untried.isEmpty()) {
+            return replies;
+        }
+        Set<Fault> shared = storages.shared(untried);
+        var reduced = new ArrayList<Report>();
+        for (Report reply : replies) {
+            var faults = new TreeSet<>(reply.faults());
+            faults.removeAll(shared);
+            reduced.add(new Report(reply.isWorking(), faults));
+        }
+        return reduced;
     }
 
     private List<Report> ask(PeerChannel channel) throws InterruptedException {
@@ -177,7 +208,7 @@ public final class MemberHealth {
     /// outage that both have.
     private Report compareWith(Report peer) throws InterruptedException {
         var asked = new TreeSet<>(peer.faults());
-        asked.removeAll(Set.of(Fault.CLOCK, Fault.DISK, Fault.OBJECTS));
+        asked.removeAll(Fault.OF_MEMBER);
         var faults = new TreeSet<>(report.faults());
         faults.removeAll(peer.faults());
         faults.addAll(storages.shared(asked));

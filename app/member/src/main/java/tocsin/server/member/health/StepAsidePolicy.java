@@ -2,6 +2,7 @@ package tocsin.server.member.health;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -13,7 +14,7 @@ import java.util.Set;
 /// | working | for [#CONFIRM_AFTER], a working peer has had only some of its faults, or none | aside |
 /// | working | it lacks Kubernetes objects, and such a peer has them | aside |
 /// | aside | no working peer is left without a fault that this member lacks | working |
-/// | aside | it has had no fault for a while | working |
+/// | aside | for a while, it has had only faults that it shared when it stepped aside | working |
 ///
 /// So work stays where it is while all members have the same fault, and moves one way if they get
 /// it one after another.
@@ -30,6 +31,7 @@ final class StepAsidePolicy {
     private OptionalLong worseSince = OptionalLong.empty();
     private OptionalLong returnedAt = OptionalLong.empty();
     private long faultyAt;
+    private Set<Fault> shared = Set.of();
     private Duration recovery = SHORTEST_RECOVERY;
 
     boolean isAside() {
@@ -45,7 +47,10 @@ final class StepAsidePolicy {
                         .map(Report::faults)
                         .filter(own::containsAll)
                         .toList();
-        faultyAt = own.isEmpty() ? faultyAt : now;
+        if (!isAside) {
+            shared = noWorse.stream().min(Comparator.comparingInt(Set::size)).orElse(Set.of());
+        }
+        faultyAt = shared.containsAll(own) ? faultyAt : now;
         if (isAside) {
             isAside = !noWorse.isEmpty() && now - faultyAt < recovery.toNanos();
             returnedAt = OptionalLong.of(now);

@@ -48,7 +48,7 @@ final class SkippedEvaluations {
         return switch (tick.kind()) {
             case IN_TIME, CAUGHT_UP -> false;
             case TOO_SLOW -> true;
-            case LET_GO -> downtime == RuleSettings.Downtime.RECHECK;
+            case LET_GO -> downtime == RuleSettings.Downtime.RECHECK && !tick.wasCutOff();
         };
     }
 

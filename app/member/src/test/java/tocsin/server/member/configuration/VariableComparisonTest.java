@@ -78,6 +78,7 @@ class VariableComparisonTest {
         final VariableComparison comparison;
         boolean isText;
         boolean evaluates;
+        boolean lacks;
 
         TestMember(String name, String value) {
             this.name = name;
@@ -137,6 +138,11 @@ class VariableComparisonTest {
         @Override
         public boolean hasPeerWithoutExpansion() {
             return released.containsValue("0.5.0");
+        }
+
+        @Override
+        public void lacksVariable(boolean lacks) {
+            this.lacks = lacks;
         }
     }
 
@@ -208,6 +214,21 @@ class VariableComparisonTest {
         loop.advance(Duration.ofDays(4));
 
         assertThat(labels).containsExactly(TEXT);
+    }
+
+    @Test
+    void aMemberWithoutAValueHasNoVoteAndKnowsThatItLacksOne() {
+        configuredPeers = 2;
+        start("c", "");
+        start("a", "prod");
+        start("b", "prod");
+        loop.advance(Duration.ofHours(2));
+        assertThat(running.values()).filteredOn(each -> each.lacks).containsOnly(running.get("c"));
+
+        stop("c");
+        restart("a", "prod");
+        assertThat(labels).doesNotContain(TEXT);
+        assertThat(current()).containsOnly("prod");
     }
 
     @Test
@@ -294,7 +315,7 @@ class VariableComparisonTest {
         first.comparison.use(Map.of(reference, Optional.of("east")));
         loop.advance(A_WHILE);
         assertThat(first.isText).isFalse();
-        second.comparison.use(Map.of(reference, Optional.empty()));
+        second.comparison.use(Map.of(reference, Optional.of("west")));
         loop.advance(A_WHILE);
 
         assertThat(current()).containsOnly(TEXT);
