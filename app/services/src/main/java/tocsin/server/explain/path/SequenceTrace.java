@@ -37,7 +37,7 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
                 .toList();
     }
 
-    /// Finds attempts that got no answer, but may have arrived.
+    /// Finds attempts that failed, but may have arrived.
     private Optional<Finding> possibleDuplicates() {
         List<Event> doubtful =
                 alert.latest().stream()
@@ -52,11 +52,17 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
         Event last = doubtful.getLast();
         long count =
                 doubtful.stream().filter(event -> event.receiver().equals(last.receiver())).count();
+        boolean wasAnswered =
+                doubtful.stream()
+                        .filter(event -> event.receiver().equals(last.receiver()))
+                        .anyMatch(event ->
+                                DeliveryStats.Failure.of(event).cause().contains("status code"));
         String clause =
-                "%s may have got duplicates: %s without an answer may have arrived"
+                "%s may have got duplicates: %s %s may have arrived"
                         .formatted(
                                 last.receiverName(),
-                                count == 1 ? "an attempt" : count + " attempts");
+                                count == 1 ? "an attempt" : count + " attempts",
+                                wasAnswered ? "that ended in an error" : "without an answer");
         Finding finding =
                 Stage.NOTIFICATION.triggered(
                         "%s, the last at %s (%s)"
