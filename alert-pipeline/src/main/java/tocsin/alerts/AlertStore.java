@@ -472,15 +472,6 @@ public final class AlertStore {
         }
     }
 
-    /// Extends the selected expired alerts by `grace`.
-    ///
-    /// @deprecated use [#extend]
-    @Deprecated
-    public void believe(Predicate<Alert> selected, Duration grace) {
-        Instant now = loop.now();
-        extend(alert -> alert.isExpired(now) && selected.test(alert), now.plus(grace));
-    }
-
     /// Extends the selected alerts that would expire before `until`. The extension is replicated,
     /// so that no peer resolves them, and any later update overrides it.
     public void extend(Predicate<Alert> selected, Instant until) {

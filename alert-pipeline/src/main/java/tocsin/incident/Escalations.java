@@ -247,16 +247,6 @@ public final class Escalations {
                                 (_, _) -> true));
     }
 
-    /// Starts the escalations of notified alerts that have none.
-    ///
-    /// @deprecated a flush starts them; use [#flushed]
-    @Deprecated
-    public void told(String group, String receiver, Set<Fingerprint> firing) {
-        if (escalates(receiver)) {
-            timers.keepOnly(new IncidentKey(group, receiver), firing);
-        }
-    }
-
     /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
     /// the escalation.
     public void recordResolved(String group, String receiver, Set<Fingerprint> ended) {
@@ -467,12 +457,5 @@ public final class Escalations {
                         .map(at -> at.equals(page.first()) ? page.servedFrom() : at)
                         .ifPresent(at -> due.add(new Due(start, page.receiver(), at))));
         return due;
-    }
-
-    /// @deprecated use [#recordResolved]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void letGo(String group, String receiver, Set<Fingerprint> ended) {
-        recordResolved(group, receiver, ended);
     }
 }

@@ -65,10 +65,4 @@ public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> inD
     public Optional<LogEntry> last() {
         return entry.map(known -> known.value().together());
     }
-
-    /// @deprecated use [#inDoubt]
-    @Deprecated
-    public Set<Fingerprint> perhapsTold() {
-        return inDoubt;
-    }
 }

@@ -65,19 +65,6 @@ public record LogEntry(
         return without(firing, needsResolution);
     }
 
-    /// @deprecated use [#notified]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Set<Fingerprint> standing() {
-        return notified();
-    }
-
-    /// @deprecated use [#needsResolution]
-    @Deprecated
-    public Set<Fingerprint> owed() {
-        return needsResolution;
-    }
-
     /// The notified alerts that resolved without a notification.
     Set<Fingerprint> resolvedWhileMuted() {
         return without(firing, notified());

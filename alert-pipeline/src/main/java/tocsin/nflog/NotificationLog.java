@@ -250,18 +250,4 @@ public final class NotificationLog {
     private static Duration longer(Duration a, Duration b) {
         return a.compareTo(b) > 0 ? a : b;
     }
-
-    /// @deprecated use [#writer]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public String teller(LogKey key) {
-        return writer(key);
-    }
-
-    /// @deprecated use [#recordResolved]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void letGo(LogKey key, Basis basis, Set<Fingerprint> ended, Duration repeatInterval) {
-        recordResolved(key, basis, ended, repeatInterval);
-    }
 }

@@ -29,10 +29,4 @@ public record Claim(
     Claim released(Instant at, Set<Fingerprint> before) {
         return new Claim(version, epoch, holder, at, before);
     }
-
-    /// @deprecated use [#inDoubt]
-    @Deprecated
-    public Set<Fingerprint> perhapsTold() {
-        return inDoubt;
-    }
 }

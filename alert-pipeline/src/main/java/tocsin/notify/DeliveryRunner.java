@@ -25,6 +25,7 @@ import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
+import tocsin.outbox.Letter;
 import tocsin.outbox.OutboxLimits;
 import tocsin.outbox.Terms;
 import tocsin.outbox.internal.DestinationQueue;
@@ -97,6 +98,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// Whether the next request has passed its team's rate limit.
     private boolean admitted;
 
+    /// Whether this member's last request for this notification has failed.
+    private boolean hasFailed;
+
     private boolean integrationRemoved;
     private boolean closed;
 
@@ -163,6 +167,10 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// Whether only deferred recipients wait, so that the notification counts as delivered.
     boolean isDeferred() {
         return deferred.isPresent();
+    }
+
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     boolean recordsOnly() {
@@ -402,6 +410,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     /// Turns the result of a request into an event for the machine.
     private void answered(Request request, Delivery result) {
+        hasFailed = !(result instanceof Delivery.Delivered) && request.retried().isEmpty();
         if (result instanceof Delivery.Delivered(var data, String reply)) {
             accepted = Optional.of(request);
             boolean hasDeferred =
@@ -564,7 +573,17 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 pending.onlyResolved(plan)
                         .map(owner::resolutionHeldUntil)
                         .reduce(since.plus(policy().minorityHold()), Instants::later);
-        return store.leases().policy(key, since, Duration.between(since, heldUntil));
+        boolean wasRefused =
+                state.retry().attempts() == 0
+                        && store.outbox()
+                                .open(key)
+                                .filter(entry ->
+                                        entry.state() == Letter.State.DEAD
+                                                && !entry.lastAt()
+                                                        .isBefore(
+                                                                since.minus(timing().ackTimeout())))
+                                .isPresent();
+        return store.leases().policy(key, since, wasRefused, Duration.between(since, heldUntil));
     }
 
     @Override

@@ -43,7 +43,13 @@ final class DestinationQueues {
                                 place,
                                 _ ->
                                         new DestinationState(
-                                                place, address, policy, sender, pauses, peers))
+                                                place,
+                                                address,
+                                                policy,
+                                                sender,
+                                                pauses,
+                                                peers,
+                                                peerTimeout))
                         .reload(address, policy, spacing(integration));
             }
         }
@@ -66,7 +72,11 @@ final class DestinationQueues {
     }
 
     Optional<DestinationState> of(LogKey key) {
-        return Optional.ofNullable(destinations.get(Place.of(key)));
+        return of(Place.of(key));
+    }
+
+    Optional<DestinationState> of(Place place) {
+        return Optional.ofNullable(destinations.get(place));
     }
 
     List<Destination> all() {

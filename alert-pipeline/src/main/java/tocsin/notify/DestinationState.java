@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One destination on this member: its queue, policy and health, and its replicated pauses.
 /// Confined to the pipeline's loop.
@@ -21,24 +22,34 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     private final Sender sender;
     private final Pauses pauses;
     private final Peers peers;
+    private final Duration peerTimeout;
     private final DestinationQueue<DeliveryRunner> queue;
 
     /// The key in [Pauses], which changes with the integration's settings.
     private Place address;
 
+    private Standing standing;
     private Terms policy;
     private Optional<CallSpacing> spacing = Optional.empty();
     private Health health = Health.UNKNOWN;
     private Instant manualRetryAt = Instant.MIN;
 
     DestinationState(
-            Place place, Place address, Terms policy, Sender sender, Pauses pauses, Peers peers) {
+            Place place,
+            Place address,
+            Terms policy,
+            Sender sender,
+            Pauses pauses,
+            Peers peers,
+            Duration peerTimeout) {
         this.place = place;
         this.address = address;
         this.policy = policy;
         this.sender = sender;
         this.pauses = pauses;
         this.peers = peers;
+        this.peerTimeout = peerTimeout;
+        this.standing = new Standing(pauses, peers.self(), address, now());
         this.queue = new DestinationQueue<>(sender.loop(), limits(policy), this);
         pauses.of(address).ifPresent(this::apply);
     }
@@ -56,6 +67,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         spacing = newSpacing.map(next -> spacing.filter(next::hasSettingsOf).orElse(next));
         if (!newAddress.equals(address)) {
             address = newAddress;
+            standing = new Standing(pauses, peers.self(), address, now());
             queue.reset();
             pauses.of(address).ifPresent(this::apply);
         }
@@ -66,13 +78,36 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     void pauseChanged(Place key, Pause pause) {
         if (key.equals(address)) {
             apply(pause);
+        } else if (key.receiver().equals(place.receiver()) && key.equals(address.ofTest())) {
+            health = health.workedAt(pause.at());
         } else if (spacing.isPresent() && spacing.get().observe(key, pause)) {
             queue.turnChanged();
         }
     }
 
     private void apply(Pause pause) {
-        queue.applyReplicated(pause.end(now()), pause.down());
+        queue.applyReplicated(pause.end(now()), pause.down(), pauses.isFrom(address, peers.self()));
+    }
+
+    /// Reports a delivery by a peer.
+    ///
+    /// @param isRepair whether this member had failed with that notification
+    void peerDelivered(Instant at, boolean isRepair) {
+        health = health.workedAt(at);
+        if (isRepair) {
+            standing.repaired(now());
+        }
+    }
+
+    /// Reports to all members that this one has delivered a test message.
+    void tested() {
+        standing.succeeded(now());
+        pauses.write(address.ofTest(), new Pause(now(), Instant.EPOCH, false));
+    }
+
+    /// The live members that go last for this destination.
+    Set<String> last() {
+        return standing.last(peers.live());
     }
 
     /// Ends all pauses, for a manual retry.
@@ -102,9 +137,14 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         return pauses.of(address).filter(Pause::down).isPresent();
     }
 
+    /// Whether a member has reported a pause that ends after a time.
+    boolean isPaused(Instant at) {
+        return pauses.of(address).filter(pause -> pause.until().isAfter(at)).isPresent();
+    }
+
     /// The remaining pause of one templated target, or zero.
     Duration targetPause(String target) {
-        return pauses.targetPause(address, target, manualRetryAt, now());
+        return pauses.targetPause(address, target, peers.self(), peerTimeout, manualRetryAt, now());
     }
 
     /// How long a call must step back for that of a peer, or zero.
@@ -131,21 +171,26 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
             case Delivery.Delivered _ -> {
                 if (!recordsOnly) {
                     health = health.succeeded(now(), took);
+                    standing.succeeded(now());
                 }
                 permit.succeeded();
             }
             case Delivery.Refused(var reason, String cause) -> {
                 health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                standing.failed(reason);
                 permit.rejected();
             }
             case Delivery.TryLater(var pause, var reason, String cause, _) -> {
                 if (!recordsOnly) {
                     health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                    standing.failed(reason);
                 }
                 if (target.isPresent()
                         && (pause.isPositive() || reason == Delivery.Reason.RATE_LIMITED)) {
                     pauseTarget(target.get(), pause);
                     permit.throttled();
+                } else if (reason == Delivery.Reason.RATE_LIMITED && !pause.isPositive()) {
+                    permit.overRate();
                 } else {
                     permit.failed(pause);
                 }
@@ -179,6 +224,11 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     @Override
     public int members() {
         return peers.live().size();
+    }
+
+    @Override
+    public Duration peerTimeout() {
+        return peerTimeout;
     }
 
     @Override

@@ -15,12 +15,14 @@ import java.util.function.Predicate;
 /// Reads from the outbox and the receipts how the notifications of a group have gone.
 ///
 /// @param isDown whether an integration fails for all groups, so that this one may not be attempted
+/// @param isPaused whether a member's pause of an integration lasts beyond a time
 /// @param reachedNobody whether the last call or message since a time is known to have failed
 record GroupDeliveries(
         String group,
         TargetResolver targets,
         DeliveryStore store,
         Predicate<LogKey> isDown,
+        BiPredicate<LogKey, Instant> isPaused,
         BiPredicate<LogKey, Instant> reachedNobody)
         implements Deliveries {
     /// How long a page is retried before others stop waiting for it. Lower wakes the fallback for a
@@ -46,9 +48,14 @@ record GroupDeliveries(
                         .filter(found ->
                                 !found.isAllResolved()
                                         && !target.integration().notifier().recordsOnly());
-        if (reachedNobody.test(key, due)
-                || entry.filter(found -> found.state() == Letter.State.DEAD).isPresent()) {
+        if (reachedNobody.test(key, due)) {
             return Optional.of(due);
+        }
+        if (entry.filter(found -> found.state() == Letter.State.DEAD).isPresent()) {
+            // The refusal may be of one member's secret, so its peers get their turns first.
+            Duration turns = store.leases().allTurns(isPaused.test(key, due));
+            return Optional.of(
+                    turns.isZero() ? due : Instants.later(entry.get().since(), due).plus(turns));
         }
         return entry.filter(found -> found.attempts() > 0 || isDown.test(key))
                 .map(found -> Instants.later(found.since(), due).plus(RETRY_TIMEOUT));

@@ -89,6 +89,7 @@ public final class Notifications {
     private Function<Alert, Instant> resolutionHold = _ -> Instant.MIN;
     private InheritedLog inherited = (_, _) -> Optional.empty();
     private Optional<ReceiptPoller> poller = Optional.empty();
+    private Optional<MissedCalls> missedCalls = Optional.empty();
 
     private boolean shuttingDown;
 
@@ -161,7 +162,12 @@ public final class Notifications {
         store.steps()
                 .follow(group ->
                         new GroupDeliveries(
-                                group, targets, store, this::isDown, this::reachedNobody));
+                                group,
+                                targets,
+                                store,
+                                this::isDown,
+                                this::isPaused,
+                                this::reachedNobody));
         this.sender =
                 new Sender(
                         loop,
@@ -172,6 +178,7 @@ public final class Notifications {
                         (place, ticket, sent, at) ->
                                 poller.ifPresent(found -> found.accepted(place, ticket, sent, at)));
         this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
+        leases.rankLast(key -> queues.of(key).map(DestinationState::last).orElse(Set.of()));
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
                 new OrphanSweeper(
@@ -215,7 +222,16 @@ public final class Notifications {
         @Override
         public void follow(Replies replies, Predicate<Alert> isSilenced) {
             var alarms = new Alarms(store, targets, peers, isSilenced);
-            poller = Optional.of(new ReceiptPoller(replies, alarms, sender, peers, targets));
+            var missed =
+                    new MissedCalls(
+                            replies.receipts(),
+                            store,
+                            targets,
+                            group -> liveRoutes.apply(group),
+                            entry -> reviver.accept(entry));
+            missedCalls = Optional.of(missed);
+            poller =
+                    Optional.of(new ReceiptPoller(replies, alarms, missed, sender, peers, targets));
         }
 
         @Override
@@ -562,6 +578,14 @@ public final class Notifications {
         String writer = store.log().writer(key);
         if (!writer.equals(peers.self())) {
             recorder.deliveredByPeer(key, entry, writer);
+            boolean isRepair =
+                    runner(key)
+                            .filter(each ->
+                                    each.hasFailed()
+                                            && entry.at().isAfter(each.state().retry().since()))
+                            .isPresent();
+            queues.of(key)
+                    .ifPresent(destination -> destination.peerDelivered(entry.at(), isRepair));
             post(key, new DeliveryEvent.PeerDelivered());
         } else if (!isRecording(key)) {
             // An older entry of a peer was merged into this member's.
@@ -579,8 +603,8 @@ public final class Notifications {
         orphans.watch(key);
         switch (entry.state()) {
             case ASKED -> mailbox.execute(() -> retry(key, entry));
-            case DROPPED -> post(key, new DeliveryEvent.Changed());
-            case DEAD, PENDING, SETTLED -> {}
+            case DEAD, DROPPED -> post(key, new DeliveryEvent.Changed());
+            case PENDING, SETTLED -> {}
         }
         checkSteps(key.group());
     }
@@ -609,6 +633,10 @@ public final class Notifications {
 
     /// Since when a target has had an undelivered notification, on this member or in the outbox.
     private Optional<Instant> pendingSince(LogKey key) {
+        Optional<Instant> missed = missedCalls.flatMap(calls -> calls.since(key));
+        if (missed.isPresent()) {
+            return missed;
+        }
         DeliveryRunner runner = runners.get(key);
         if (runner != null && !runner.isDeferred()) {
             return Optional.of(runner.state().retry().since());
@@ -658,9 +686,24 @@ public final class Notifications {
         return queues.of(key).map(DestinationState::view);
     }
 
+    /// Reports that a test message to an integration was delivered.
+    public void tested(Place place) {
+        queues.of(place).ifPresent(DestinationState::tested);
+    }
+
+    /// Whether this member goes last for an integration, because peers have delivered what it could
+    /// not.
+    public boolean goesLast(Place place) {
+        return queues.of(place).filter(each -> each.last().contains(peers.self())).isPresent();
+    }
+
     /// Whether a member has reported that an integration is down.
     public boolean isDown(LogKey key) {
         return queues.of(key).filter(DestinationState::isDown).isPresent();
+    }
+
+    private boolean isPaused(LogKey key, Instant at) {
+        return queues.of(key).filter(destination -> destination.isPaused(at)).isPresent();
     }
 
     /// Whether a receiver, or one that it escalates to, has or may have seen an alert firing and

@@ -38,6 +38,7 @@ final class ReceiptPoller {
     private final Receipts receipts;
     private final Replies replies;
     private final Alarms alarms;
+    private final MissedCalls missed;
     private final EventLoop loop;
     private final Executor threads;
     private final Peers peers;
@@ -58,10 +59,16 @@ final class ReceiptPoller {
     }
 
     ReceiptPoller(
-            Replies replies, Alarms alarms, Sender sender, Peers peers, TargetResolver targets) {
+            Replies replies,
+            Alarms alarms,
+            MissedCalls missed,
+            Sender sender,
+            Peers peers,
+            TargetResolver targets) {
         this.receipts = replies.receipts();
         this.replies = replies;
         this.alarms = alarms;
+        this.missed = missed;
         this.loop = sender.loop();
         this.threads = sender.threads();
         this.peers = peers;
@@ -214,7 +221,7 @@ final class ReceiptPoller {
             case FollowUp.Ended(var state, String comment)
                     when state == Receipt.State.ACKNOWLEDGED ->
                     receipts.open(key).ifPresent(receipt -> replies.acknowledge(receipt, comment));
-            case FollowUp.Ended outcome -> receipts.end(key, outcome);
+            case FollowUp.Ended outcome -> receipts.end(key, outcome).ifPresent(missed::ended);
         }
         checkLater(key);
         next(place);

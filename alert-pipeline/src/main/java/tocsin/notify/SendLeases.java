@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import tocsin.cluster.ClusterTiming;
+import tocsin.cluster.RendezvousHash;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
@@ -37,6 +38,10 @@ final class SendLeases {
     /// far behind; lower repeats them.
     private static final int PEER_TIMEOUTS_WHEN_SLOW = 8;
 
+    /// What the peers need to get the lease, send, and replicate the result. Higher delays the
+    /// fallback of a receiver that refuses everybody; lower wakes it for one member's secret.
+    private static final Duration TURNS = Duration.ofSeconds(5);
+
     private static final Duration LONGEST_WAIT_FOR_STATE = Duration.ofMinutes(5);
 
     private final ReplicatedMap<LogKey, Claim> map;
@@ -45,6 +50,7 @@ final class SendLeases {
     private final EventLoop loop;
     private final ClusterTiming timing;
     private Function<LogKey, Optional<String>> phones = _ -> Optional.empty();
+    private Function<LogKey, Set<String>> last = _ -> Set.of();
 
     /// For the leases of this process, the alerts that are in doubt regardless of the current
     /// attempt, whose outcome it will learn.
@@ -77,6 +83,21 @@ final class SendLeases {
         phones = phoneOf;
     }
 
+    /// Sets which members go last for a key: see [Standing].
+    void rankLast(Function<LogKey, Set<String>> members) {
+        last = members;
+    }
+
+    /// How long after a refusal every ready member has had its turn. Zero for one that is alone.
+    ///
+    /// @param isPaused whether one member's pause holds the others first
+    Duration allTurns(boolean isPaused) {
+        if (peers.telling().stream().noneMatch(this::isLivePeer)) {
+            return Duration.ZERO;
+        }
+        return isPaused ? TURNS.plus(timing.peerTimeout()) : TURNS;
+    }
+
     /// Calls back when a peer takes, renews or releases a lease.
     void watchPeers(Consumer<LogKey> listener) {
         map.watch((key, _, after) ->
@@ -86,12 +107,26 @@ final class SendLeases {
     /// All integrations of a group share one order. During a rollout an index can mean different
     /// integrations on different members, and one could otherwise be skipped by both.
     int rank(LogKey key) {
-        return peers.rank(phones.apply(key).orElse(key.group()));
+        String name = phones.apply(key).orElse(key.group());
+        int usual = peers.rank(name);
+        Set<String> demoted = last.apply(key);
+        if (demoted.isEmpty()) {
+            return usual;
+        }
+        List<String> order = RendezvousHash.order(peers.telling(), peers.self(), name);
+        int own = order.indexOf(peers.self());
+        if (demoted.contains(peers.self())) {
+            List<String> after = order.subList(own, order.size());
+            return usual + (int) after.stream().filter(each -> !demoted.contains(each)).count();
+        }
+        return Math.max(
+                0, usual - (int) order.subList(0, own).stream().filter(demoted::contains).count());
     }
 
     /// @param since when the notification became due
-    PeerWaitPolicy policy(LogKey key, Instant since, Duration minorityHold) {
-        int rank = rank(key);
+    /// @param wasRefused whether a member has given it up, so that none waits for its turn
+    PeerWaitPolicy policy(LogKey key, Instant since, boolean wasRefused, Duration minorityHold) {
+        int rank = wasRefused ? 0 : rank(key);
         return new PeerWaitPolicy(
                 timing,
                 peers.isStandby(),

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The results of this member's attempts at a destination.
 ///
-/// @param failures the number since the last success
+/// @param failures the number since the last success of any member
 /// @param latency the duration of the last attempt
 public record Health(
         Optional<Instant> lastSuccess,
@@ -27,6 +27,13 @@ public record Health(
     /// The state after a success.
     public Health succeeded(Instant at, Duration took) {
         return new Health(Optional.of(at), lastFailure, attempts + 1, 0, took);
+    }
+
+    /// The state after a success of a peer or of a test, which makes earlier failures outdated.
+    public Health workedAt(Instant at) {
+        return lastFailure.filter(failure -> failure.at().isBefore(at)).isPresent()
+                ? new Health(lastSuccess, lastFailure, attempts, 0, latency)
+                : this;
     }
 
     /// The state after a failure.

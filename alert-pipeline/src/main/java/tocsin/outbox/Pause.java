@@ -12,6 +12,10 @@ public record Pause(Instant at, Instant until, boolean down) {
     /// The maximum pause, counted from its arrival so that a wrong clock cannot extend it.
     public static final Duration LONGEST = Duration.ofMinutes(10);
 
+    Pause atMost(Duration length) {
+        return until.isAfter(at.plus(length)) ? new Pause(at, at.plus(length), down) : this;
+    }
+
     /// The end of the pause for a member that receives it at `now`.
     public Instant end(Instant now) {
         Instant latest = now.plus(LONGEST);

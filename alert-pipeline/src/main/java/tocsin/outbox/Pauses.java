@@ -5,12 +5,19 @@ import tocsin.replica.Replication;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// The replicated pauses and outages of destinations. Confined to the loop of its map.
 public final class Pauses {
     private final ReplicatedMap<Place, Pause> map;
+
+    /// This member's pauses of targets, whose entries a peer may overwrite.
+    private final Map<Place, Pause> ownTargets = new HashMap<>();
 
     /// Wraps the recovered map.
     public Pauses(ReplicatedMap<Place, Pause> map) {
@@ -32,6 +39,13 @@ public final class Pauses {
         return map.get(place);
     }
 
+    /// Whether a member has written the state of a destination.
+    public boolean isFrom(Place place, String member) {
+        return map.versioned(place)
+                .filter(each -> each.stamp().member().equals(member))
+                .isPresent();
+    }
+
     /// Replaces the state of a destination.
     public void write(Place place, Pause pause) {
         map.put(place, pause);
@@ -39,18 +53,29 @@ public final class Pauses {
 
     /// Pauses one target of a templated destination.
     public void pauseTarget(Place place, String target, Instant now, Duration pause) {
-        write(place.withTarget(target), new Pause(now, now.plus(pause), false));
+        var own = new Pause(now, now.plus(pause), false);
+        ownTargets.values().removeIf(each -> each.until().isBefore(now));
+        ownTargets.put(place.withTarget(target), own);
+        write(place.withTarget(target), own);
     }
 
     /// The remaining pause of one target, or zero. A pause is ignored if it was written before
     /// `since`, or by a clock that is far ahead.
-    public Duration targetPause(Place place, String target, Instant since, Instant now) {
-        return of(place.withTarget(target))
+    ///
+    /// @param ofPeer how long a pause holds a member that was not asked for it
+    public Duration targetPause(
+            Place place, String target, String self, Duration ofPeer, Instant since, Instant now) {
+        Place key = place.withTarget(target);
+        Pause own = ownTargets.get(key);
+        Optional<Pause> shared =
+                of(key).map(pause -> isFrom(key, self) ? pause : pause.atMost(ofPeer));
+        return Stream.concat(Stream.ofNullable(own), shared.stream())
                 .filter(pause ->
                         pause.at().isAfter(since)
                                 && pause.at().isBefore(now.plus(Replication.CLOCKS_APART)))
                 .map(pause -> Duration.between(now, pause.end(pause.at())))
                 .filter(Duration::isPositive)
+                .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
 }

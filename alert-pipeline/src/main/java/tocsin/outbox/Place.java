@@ -27,6 +27,16 @@ public record Place(String receiver, String integration, int index) {
         return receiver + "/" + integration + "[" + index + "]";
     }
 
+    /// The key under which a member says that it goes last for this destination.
+    public Place ofMember(String member) {
+        return new Place(receiver, integration + "#member " + member, index);
+    }
+
+    /// The key under which a member says that a test message was delivered.
+    public Place ofTest() {
+        return new Place(receiver, integration + "#test", index);
+    }
+
     /// The key of one templated target's pause. The target is hashed, because a URL can be a
     /// secret.
     Place withTarget(String target) {

@@ -1,6 +1,5 @@
 package tocsin.pipeline;
 
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 
@@ -70,14 +69,6 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
                 Reason.RESOLUTION_SENT);
     }
 
-    /// Failed attempts, with the last error as the outbox has it.
-    ///
-    /// @deprecated It reads the error's wording. Use [#failing(String, int, String, boolean)].
-    @Deprecated
-    public static DeliveryStatus failing(String receiver, int attempts, String cause) {
-        return failing(receiver, attempts, cause, ReleasedWording.failure(cause).shadow());
-    }
-
     /// Failed attempts, with the last error.
     ///
     /// @param shadow whether shadow mode put them off, so that no receiver was contacted
@@ -112,16 +103,6 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
     /// A notification that is still to come, with its typed reason.
     public static DeliveryStatus waiting(Reason reason, String text) {
         return new DeliveryStatus(Rank.NOT_SENT, "Not sent yet: " + text, "", reason);
-    }
-
-    /// Returns a copy of failed attempts that will not be retried.
-    ///
-    /// @param error as the outbox and the history have it
-    /// @deprecated It reads the error's wording. Use [#givenUp(boolean)].
-    @Deprecated
-    public DeliveryStatus givenUp(String error) {
-        boolean permanent = ReleasedWording.failure(error).permanent();
-        return givenUp(permanent);
     }
 
     /// Returns a copy of failed attempts that will not be retried.

@@ -288,7 +288,7 @@ final class EscalationStepsTest {
     }
 
     @Test
-    void aRefusedStepStartsThePersonsNextOneAtOnce() {
+    void aRefusedStepStartsThePersonsNextOneOnceThePeersHaveTried() {
         rotate(3_600, "ana");
         giveAnaAPhone();
         steps = List.of(schedule(0, false));
@@ -297,7 +297,7 @@ final class EscalationStepsTest {
         world.advance(200);
         assertThat(sent())
                 .filteredOn(line -> line.contains("ana-call"))
-                .containsExactly("10s ana-call +1", "190s ana-call +1");
+                .containsExactly("15s ana-call +1", "190s ana-call +1");
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// A destination's pauses and outages apply on all members and survive a crash.
+/// A destination's pauses and outages reach all members and survive a crash.
 final class PausesTest {
     private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
     private static final Delivery DOWN =
@@ -56,14 +56,15 @@ final class PausesTest {
     }
 
     @Test
-    void retryAfterAppliesToPeersAndSurvivesATakeover() {
+    void aPeerTestsAPauseOnceAndThenKeepsIt() {
         Member a = world.start("a");
         Member b = world.start("b");
         world.answer = _ -> ALONE;
         a.post(world.firing("Down", "1"));
-        world.advance(60);
-        assertThat(world.sent).hasSize(1);
+        world.advance(11);
         boolean aTold = health(a).attempts() > 0;
+        world.advance(49);
+        assertThat(world.sent).hasSize(2);
         (aTold ? a : b).kill();
         world.answer = _ -> OK;
         Member left = aTold ? b : a;
@@ -71,10 +72,10 @@ final class PausesTest {
             left.post(world.firing("Down", "1"));
             world.advance(10);
         }
-        assertThat(world.sent).hasSize(1);
-        world.advance(30);
         assertThat(world.sent).hasSize(2);
-        assertThat(startsWith("310s")).hasSize(1);
+        world.advance(30);
+        assertThat(world.sent).hasSize(3);
+        assertThat(startsWith("312s")).hasSize(1);
     }
 
     @Test
@@ -86,11 +87,13 @@ final class PausesTest {
                 _ -> new Delivery.TryLater(Duration.ofMinutes(1), Reason.RATE_LIMITED, "429");
         a.post(world.firing("Down", "busy"));
         world.advance(11);
+        world.advance(2);
+        assertThat(world.sent).as("one request from each member").hasSize(2);
         world.answer = _ -> OK;
         a.post(world.firing("Slow", "busy"), world.firing("Full", "idle"));
-        world.advance(58);
+        world.advance(56);
         assertThat(world.delivered()).containsExactly("pager, first notification: +idle");
-        world.advance(2);
+        world.advance(4);
         assertThat(world.delivered()).hasSize(3);
     }
 
@@ -156,12 +159,13 @@ final class PausesTest {
     @Test
     void aPauseFromAWrongClockIsLimited() {
         world.network
-                .start("z")
+                .start("a")
                 .open(new PauseSchema(), world.loop)
                 .put(
                         new Place("pager", "webhook", 0),
                         new Pause(world.start, world.start.plus(Duration.ofDays(1)), false));
         world.advance(1);
+        world.network.crash("a");
         Member a = world.start("a");
         for (int i = 0; i < 7; i++) {
             a.post(world.firing("Down", "1"));

@@ -22,7 +22,9 @@ import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Rotation;
 import tocsin.oncall.internal.Schedule;
 import tocsin.oncall.internal.Step;
+import tocsin.outbox.Letter;
 import tocsin.outbox.Place;
+import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
@@ -241,6 +243,40 @@ final class PhonesTest {
                                     .code())
                     .isEqualTo(state.label());
         }
+    }
+
+    @Test
+    void aMissedCallToARoutesReceiverIsRepeatedAndReachesTheFallback() {
+        outcome = UNANSWERED;
+        world.outbox =
+                World.outbox(
+                        Optional.empty(),
+                        Optional.of(new Terms.Fallback("second", Duration.ofMinutes(2))));
+        PipelineConfig config =
+                world.config(
+                                World.groupedByName(
+                                        Optional.of(Duration.ofSeconds(10)),
+                                        Optional.empty(),
+                                        Optional.empty()))
+                        .withReceivers(
+                                List.of(receiver("pager", first), receiver("second", second)));
+        load = member -> OnCallReload.use(member.pipeline, config, OnCallConfig.NONE);
+        List.of("a", "b", "c").forEach(this::start);
+        fire("Down");
+        world.advance(100);
+        assertThat(sent).containsExactly("10s pager 1");
+        assertThat(members.getFirst().pipeline.notifications().letters().open())
+                .singleElement()
+                .matches(entry -> entry.letter().state() == Letter.State.DEAD);
+
+        world.advance(100);
+        assertThat(sent).filteredOn(line -> line.contains("pager")).hasSize(2);
+        assertThat(sent).filteredOn(line -> line.matches("13\\ds second 1")).hasSize(1);
+
+        outcome = REACHED;
+        world.advance(3_600);
+        assertThat(sent).hasSize(4).last().asString().contains("pager");
+        assertThat(members.getFirst().pipeline.notifications().letters().open()).isEmpty();
     }
 
     @Test

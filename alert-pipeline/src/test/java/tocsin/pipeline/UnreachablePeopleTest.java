@@ -27,7 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What happens when a step reaches nobody. The first flush is at 30 s.
+/// What happens when a step reaches nobody. The first flush is at 30 s. After a refusal, the peers
+/// get 5 s to try.
 final class UnreachablePeopleTest {
     private final OnCallWorld team = new OnCallWorld();
 
@@ -52,7 +53,7 @@ final class UnreachablePeopleTest {
         team.until(1300);
         assertThat(team.sent())
                 .containsExactlyInAnyOrder(
-                        "30s lead", "930s ben", "1230s ben resolved", "1230s lead resolved");
+                        "35s lead", "930s ben", "1230s ben resolved", "1230s lead resolved");
     }
 
     @Test
@@ -87,7 +88,7 @@ final class UnreachablePeopleTest {
     void theNextStepDoesNotWaitForAFailedFallback() {
         refuse("ana", "lead");
         fireUntil(1000);
-        assertThat(team.sent()).containsExactly("30s ben");
+        assertThat(team.sent()).containsExactly("40s ben");
     }
 
     @Test
@@ -104,7 +105,7 @@ final class UnreachablePeopleTest {
         refuse("ana");
         team.fallbacks.put(receiver, new Terms.Fallback("sms", Duration.ofSeconds(100)));
         fireUntil(800);
-        assertThat(team.sent()).containsExactly("30s lead", "130s sms");
+        assertThat(team.sent()).containsExactly("35s lead", "130s sms");
     }
 
     @Test
@@ -122,7 +123,7 @@ final class UnreachablePeopleTest {
         team.steps.put("lead", List.of(to("pager", 0), to("sms", 60)));
         refuse("ana");
         fireUntil(200);
-        assertThat(team.sent()).containsExactly("30s sms");
+        assertThat(team.sent()).containsExactly("35s sms");
     }
 
     @ParameterizedTest
@@ -131,7 +132,7 @@ final class UnreachablePeopleTest {
         refuse("ana", "ben", "lead", "boss");
         team.owners.put("pager", Scope.of("team", "shop"));
         Alert alert = fireUntil(100);
-        assertThat(team.sent()).containsExactly("65s ops");
+        assertThat(team.sent()).containsExactly("85s ops");
         Alert notice = team.delivered.getFirst().firing().getFirst();
         assertThat(notice.labels())
                 .isEqualTo(
@@ -153,7 +154,7 @@ final class UnreachablePeopleTest {
             default -> team.resolve(alert);
         }
         team.until(400);
-        assertThat(team.sent()).endsWith("365s ops resolved");
+        assertThat(team.sent()).endsWith("385s ops resolved");
     }
 
     @Test
@@ -163,7 +164,7 @@ final class UnreachablePeopleTest {
         refuse("ana", "lead");
         team.failing.put("ben", DOWN);
         fireUntil(1300);
-        assertThat(team.sent()).containsExactly("65s ops", "1200s cy", "1265s ops resolved");
+        assertThat(team.sent()).containsExactly("75s ops", "1200s cy", "1275s ops resolved");
     }
 
     @Test
@@ -174,7 +175,7 @@ final class UnreachablePeopleTest {
         team.silence(400);
         team.failing.clear();
         team.until(700);
-        assertThat(team.sent()).containsExactly("30s lead", "90s sms", "630s ana");
+        assertThat(team.sent()).containsExactly("35s lead", "90s sms", "630s ana");
     }
 
     @Test

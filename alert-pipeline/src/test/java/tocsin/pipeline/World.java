@@ -59,6 +59,7 @@ final class World {
     boolean recordsOnly;
     Function<Notification, Delivery> answer = _ -> new Delivery.Delivered(Map.of(), "ok");
     Duration sendTakes = Duration.ZERO;
+    final Map<String, Duration> slowSenders = new HashMap<>();
 
     /// The time from a member's start until it is ready.
     Duration settling = Duration.ofMillis(20);
@@ -86,7 +87,9 @@ final class World {
     Predicate<String> refuses = _ -> false;
 
     private int ids;
-    private String sender = "";
+
+    /// The member whose request is being answered.
+    String sender = "";
 
     /// One member, which does nothing more once it was killed.
     final class Member {
@@ -106,7 +109,10 @@ final class World {
                     new AlertPipeline(
                             new AlertPipeline.Parts(
                                     own,
-                                    send -> own.after(sendTakes, () -> sendAs(name, send)),
+                                    send ->
+                                            own.after(
+                                                    slowSenders.getOrDefault(name, sendTakes),
+                                                    () -> sendAs(name, send)),
                                     replication,
                                     new Seen(this, network),
                                     new MemoryHistory(1_000),

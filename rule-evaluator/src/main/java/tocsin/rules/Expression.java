@@ -1,11 +1,9 @@
 package tocsin.rules;
 
-import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -32,25 +30,6 @@ public interface Expression {
     /// @throws EvaluationException if the query fails
     default Answer answer(long atMillis) throws EvaluationException {
         return new Answer(evaluate(atMillis), OptionalLong.empty());
-    }
-
-    /// Like [#answer(long)].
-    ///
-    /// @throws EvaluationException if the query fails
-    /// @deprecated overdue series are no longer shifted, and the rule engine does not call this
-    @Deprecated
-    default Answer answer(long atMillis, Map<Labels, Long> overdue) throws EvaluationException {
-        return answer(atMillis);
-    }
-
-    /// Returns [LateInputs#NONE].
-    ///
-    /// @throws EvaluationException if the storage fails
-    /// @deprecated evaluations are no longer postponed, and the rule engine does not call this
-    @Deprecated
-    default LateInputs lateInputs(long atMillis, Duration grace, boolean resuming)
-            throws EvaluationException {
-        return LateInputs.NONE;
     }
 
     /// How far before the evaluation time it reads the embedded store; empty if it does not read

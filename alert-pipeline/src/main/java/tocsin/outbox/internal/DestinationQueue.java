@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -21,7 +22,11 @@ import java.util.UUID;
 
 /// The queue of one destination, which is one integration of one receiver. A delivery needs a
 /// *permit* for each request. The queue grants permits within the rate limit, a `Retry-After` pause
-/// and the concurrency limit. Confined to the pipeline's loop.
+/// the [Pace] of a provider that throttles, and the concurrency limit. Confined to the pipeline's
+/// loop.
+///
+/// A pause that only a peer was asked for may belong to that peer's gateway. It holds this member
+/// for [Owner#peerTimeout]. One request then shows whether it applies here too.
 ///
 /// Failure state belongs to a [Target]. A destination has one, or one for each URL if that is
 /// templated. The next permit goes to the first delivery whose target has room, in this order:
@@ -71,10 +76,19 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// The deliveries without a firing alert, whether or not they are waiting.
     private final Set<V> resolved = new HashSet<>();
 
+    private final Pace pace = new Pace();
     private QueueLimits limits;
     private @Nullable TokenBucket limiter;
     private Instant pausedUntil = Instant.EPOCH;
+
+    /// The end of a peer's pause that no request of this member has confirmed or refuted.
+    private Instant doubtedUntil = Instant.EPOCH;
+
     private Instant trustedUntil = Instant.MIN;
+
+    /// The request that tests a peer's pause.
+    private @Nullable Granted probe;
+
     private int inFlight;
     private int retriesInFlight;
     private int retriesPassedInARow;
@@ -88,6 +102,9 @@ public final class DestinationQueue<V extends QueuedDelivery> {
 
         /// The number of members that share the rate limit.
         int members();
+
+        /// How long a pause of a peer holds this member.
+        Duration peerTimeout();
 
         /// The end of the pause that was last replicated.
         Instant replicatedPause();
@@ -131,7 +148,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
 
     /// Forgets the pause and all failures, after the destination was reconfigured.
     public void reset() {
-        pausedUntil = Instant.EPOCH;
+        endPauses();
         for (Target<V> target : allTargets()) {
             target.reset();
             endBackoffs(target);
@@ -146,21 +163,41 @@ public final class DestinationQueue<V extends QueuedDelivery> {
 
     /// Ends the pause, for a manual retry.
     public void resume() {
-        pausedUntil = Instant.EPOCH;
+        endPauses();
         serve();
+    }
+
+    private void endPauses() {
+        pausedUntil = Instant.EPOCH;
+        doubtedUntil = Instant.EPOCH;
+        pace.reset();
     }
 
     /// Applies a pause and an outage that a peer or an earlier process has reported. A member with
     /// a recent success ignores the outage, because its network path may differ.
-    public void applyReplicated(Instant pauseEnd, boolean down) {
+    ///
+    /// @param isOwn whether this member was asked for the pause
+    public void applyReplicated(Instant pauseEnd, boolean down, boolean isOwn) {
         if (down && !fixedTarget.isDown() && !trustedUntil.isAfter(loop.now())) {
             fixedTarget.markDown();
         } else if (!down && fixedTarget.isDown()) {
             fixedTarget.responded();
             endBackoffs(fixedTarget);
         }
-        pause(pauseEnd);
+        Instant heldUntil = loop.now().plus(owner.peerTimeout());
+        if (isOwn || !pauseEnd.isAfter(heldUntil)) {
+            pause(pauseEnd);
+        } else {
+            if (!isInDoubt()) {
+                pause(heldUntil);
+            }
+            doubtedUntil = pauseEnd;
+        }
         report();
+    }
+
+    private boolean isInDoubt() {
+        return doubtedUntil.isAfter(loop.now());
     }
 
     /// The number of waiting deliveries.
@@ -262,6 +299,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
             do {
                 granted =
                         inFlight < limits.concurrency()
+                                && !(isInDoubt() && probe != null)
                                 && (grantNext(Priority.FIRING, Priority.FIRING_RETRY)
                                         || grantNext(Priority.RESOLVED, Priority.RESOLVED_RETRY));
             } while (granted);
@@ -347,12 +385,13 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         return digest;
     }
 
-    /// Returns how long the next request must wait for a pause, for [Owner#turn] or for the rate
-    /// limit.
+    /// Returns how long the next request must wait for a pause, for [Owner#turn], for the pace or
+    /// for the rate limit.
     private Duration delay() {
         Instant now = loop.now();
-        Instant turn = owner.turn().orElse(pausedUntil);
-        Instant until = turn.isAfter(pausedUntil) ? turn : pausedUntil;
+        Instant until =
+                Collections.max(
+                        List.of(pausedUntil, owner.turn().orElse(pausedUntil), pace.next(now)));
         if (until.isAfter(now)) {
             return Duration.between(now, until);
         }
@@ -362,8 +401,11 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// Returns the time between two requests of this member. Each member gets an equal share of the
     /// cluster's rate, because groups are spread evenly.
     private Duration tokenInterval() {
-        int members = Math.max(1, owner.members());
-        return Duration.ofNanos((long) (1e9 / limits.rate().orElseThrow().perSecond() * members));
+        return Duration.ofNanos((long) (1e9 / limits.rate().orElseThrow().perSecond() * members()));
+    }
+
+    private int members() {
+        return Math.max(1, owner.members());
     }
 
     private void pause(Instant until) {
@@ -395,11 +437,16 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     private final class Granted implements Permit {
         private final Target<V> target;
         private final boolean retry;
+        private final Instant start = loop.now();
 
         Granted(Target<V> target, boolean retry) {
             this.target = target;
             this.retry = retry;
             target.started(retry);
+            pace.started(start);
+            if (isInDoubt()) {
+                probe = this;
+            }
             inFlight++;
             retriesInFlight += retry ? 1 : 0;
         }
@@ -409,6 +456,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
             if (limiter != null) {
                 limiter.giveBack();
             }
+            pace.unused(start);
             release();
         }
 
@@ -425,8 +473,13 @@ public final class DestinationQueue<V extends QueuedDelivery> {
 
         private void responded() {
             boolean wasDown = target.isDown();
+            boolean wasThrottled = pace.isThrottled();
             target.responded();
-            if (wasDown) {
+            pace.accepted(start, loop.now(), members());
+            if (equals(probe)) {
+                doubtedUntil = Instant.EPOCH;
+            }
+            if (wasDown || wasThrottled) {
                 endBackoffs(target);
             }
             if (wasDown && target.equals(fixedTarget)) {
@@ -440,6 +493,9 @@ public final class DestinationQueue<V extends QueuedDelivery> {
             boolean wasDown = fixedTarget.isDown();
             target.failed();
             pause(loop.now().plus(pause));
+            if (equals(probe) && pause.isPositive()) {
+                doubtedUntil = Instant.EPOCH;
+            }
             if (fixedTarget.isDown() != wasDown
                     || pausedUntil.isAfter(owner.replicatedPause().plus(PAUSE_RESOLUTION))) {
                 owner.replicate(pausedUntil, fixedTarget.isDown());
@@ -448,11 +504,27 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         }
 
         @Override
+        public void overRate() {
+            pace.refused(start, loop.now(), members());
+            if (equals(probe)) {
+                pause(doubtedUntil);
+            }
+            if (pace.isOutage(loop.now())) {
+                failed(Duration.ZERO);
+            } else {
+                release();
+            }
+        }
+
+        @Override
         public void throttled() {
             release();
         }
 
         private void release() {
+            if (equals(probe)) {
+                probe = null;
+            }
             target.ended(retry);
             inFlight--;
             retriesInFlight -= retry ? 1 : 0;

@@ -15,8 +15,11 @@ public interface Permit {
 
     /// The request failed and will be retried.
     ///
-    /// @param pause how long no member may send to the destination
+    /// @param pause how long the destination asked to be left alone
     void failed(Duration pause);
+
+    /// The destination is rate limited, and has not said for how long.
+    void overRate();
 
     /// One target of a templated destination is rate limited, which does not count as a failure.
     void throttled();

@@ -118,16 +118,19 @@ public final class Receipts {
     }
 
     /// Records an outcome, unless one that wins over it is known.
-    public void end(String key, FollowUp.Ended outcome) {
-        map.get(key)
-                .filter(known -> known.state().compareTo(outcome.state()) < 0)
-                .ifPresent(known -> {
-                    add(known.with(outcome));
-                    outcomes.labelValues(outcome.state().label()).inc();
-                    known.groups().keySet().stream()
-                            .sorted()
-                            .forEach(group -> history.add(event(known, group, outcome)));
-                });
+    ///
+    /// @return the receipt, if it has changed
+    public Optional<Receipt> end(String key, FollowUp.Ended outcome) {
+        Optional<Receipt> replaced =
+                map.get(key).filter(known -> known.state().compareTo(outcome.state()) < 0);
+        replaced.ifPresent(known -> {
+            add(known.with(outcome));
+            outcomes.labelValues(outcome.state().label()).inc();
+            known.groups().keySet().stream()
+                    .sorted()
+                    .forEach(group -> history.add(event(known, group, outcome)));
+        });
+        return replaced.map(known -> known.with(outcome));
     }
 
     /// Uses released kinds, because older members cannot read an event of a new one.

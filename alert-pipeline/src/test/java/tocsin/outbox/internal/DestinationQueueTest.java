@@ -171,6 +171,11 @@ final class DestinationQueueTest implements DestinationQueue.Owner<DestinationQu
     }
 
     @Override
+    public Duration peerTimeout() {
+        return Duration.ofSeconds(15);
+    }
+
+    @Override
     public Instant replicatedPause() {
         return Instant.MAX.minusSeconds(60);
     }

@@ -72,6 +72,9 @@ record Twilio(
         var form = new HashMap<>(Map.of("To", to, "From", from));
         if (mode == Mode.CALL) {
             form.put("Timeout", String.valueOf(ringing.toSeconds()));
+            if (notification.isFiring()) {
+                form.put("MachineDetection", "Enable");
+            }
             String spoken = words(notification, SPOKEN, render);
             form.put(
                     "Twiml",
@@ -151,8 +154,9 @@ record Twilio(
         String why = " (" + (code.isEmpty() ? status : TwilioApi.describe(code)) + ")";
         return switch (status) {
             case "completed" ->
-                    new Ended(
-                            Receipt.State.REACHED, "the call was answered, possibly by voicemail");
+                    Json.text(resource, "answered_by").matches("machine.*|fax")
+                            ? new Ended(Receipt.State.NOT_ANSWERED, "a machine took the call")
+                            : new Ended(Receipt.State.REACHED, "the call was answered");
             case "delivered", "read" -> new Ended(Receipt.State.REACHED, "the SMS was delivered");
             case "busy", "no-answer" ->
                     new Ended(Receipt.State.NOT_ANSWERED, "the call was not answered" + why);

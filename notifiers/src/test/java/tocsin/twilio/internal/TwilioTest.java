@@ -66,7 +66,7 @@ final class TwilioTest {
             assertThat(sink.request().header("Authorization")).isEqualTo("Basic QUMxOnNlY3JldA==");
             assertThat(form(sink))
                     .isEqualTo(
-                            "From=+15555550100&Timeout=60&To=+15555550101&Twiml=<Response><Say>Firing:"
+                            "From=+15555550100&MachineDetection=Enable&Timeout=60&To=+15555550101&Twiml=<Response><Say>Firing:"
                                 + " HighCPU, CPU high on &lt;a&amp; b&gt;. 2 alerts in"
                                 + " all.</Say></Response>");
         }
@@ -131,6 +131,8 @@ final class TwilioTest {
                     call | ringing     | null  | Pending
                     call | in-progress | null  | Pending
                     call | completed   | null  | REACHED
+                    call | completed   | null,"answered_by":"unknown"       | REACHED
+                    call | completed   | null,"answered_by":"machine_start" | NOT_ANSWERED, text=a machine
                     call | busy        | null  | NOT_ANSWERED, text=the call was not answered (busy)
                     call | no-answer   | null  | NOT_ANSWERED
                     call | failed      | null  | NOT_DELIVERED, text=the call was not connected (failed)

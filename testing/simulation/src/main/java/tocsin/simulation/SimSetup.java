@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,12 +124,18 @@ final class SimSetup {
     Function<RandomGenerator, Duration> evaluationTime =
             random -> Duration.ofMillis(random.nextLong(10));
 
+    /// By member, the result of its requests instead of a delivery through [#deliverTo].
+    final Map<String, Delivery> troubles = new HashMap<>();
+
     /// Makes every integration deliver to a listener, which also gets the sending member's name.
     void deliverTo(BiConsumer<String, Notification> listener) {
         notifiers =
                 (member, routing) -> {
                     Notifier notifier =
                             sent -> {
+                                if (troubles.containsKey(member)) {
+                                    return troubles.get(member);
+                                }
                                 listener.accept(member, sent);
                                 return new Delivery.Delivered(Map.of(), "ok");
                             };

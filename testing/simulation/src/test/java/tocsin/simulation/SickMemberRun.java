@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.notify.Delivery;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.SampleSink.Sample;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -50,6 +52,12 @@ final class SickMemberRun {
             - {name: central-reads%1$d, interval: 15s, rules: [{alert: Chained, expr: 'x:%1$d > 0'}]}
             """;
 
+    private static final String ARCHIVE =
+            "- {name: archive, interval: 15s, rules: [{alert: Old, expr: 'old > 0'}]}\n";
+    private static final Delivery REFUSED = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401");
+    private static final Delivery PAUSED =
+            new Delivery.TryLater(Duration.ofMinutes(10), Delivery.Reason.SERVER_ERROR, "503");
+
     enum Sickness {
         KILLED,
         FULL_DISK,
@@ -60,7 +68,10 @@ final class SickMemberRun {
         WRITES_REFUSED,
         WRITES_HANG,
         ALERTS_REFUSED,
-        ALERTS_HANG
+        ALERTS_HANG,
+        STALE_SECRET,
+        PAUSED_GATEWAY,
+        SENDS_NO_PACKETS
     }
 
     /// @param pages when the receiver got each incident as firing
@@ -85,14 +96,22 @@ final class SickMemberRun {
     /// It outlasts the time that a member needs to find that its writes hang.
     private int shortestChainedSeconds = 150;
 
+    private Optional<Sickness> second = Optional.empty();
+
     private SickMemberRun(int seed) throws IOException {
+        this(seed, false);
+    }
+
+    /// @param hasArchive whether one group reads a second storage, which no member can reach
+    private SickMemberRun(int seed, boolean hasArchive) throws IOException {
         random = new SplittableRandom(seed);
         cluster = new SimCluster(random.split(), 3);
         String rules =
                 IntStream.range(0, GROUPS)
                         .mapToObj(group -> RULES.formatted(group, group % 2 == 0 ? "15s" : "1m"))
-                        .collect(Collectors.joining("", "groups:\n", ""));
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, OWN, rules);
+                        .collect(Collectors.joining("", "groups:\n", hasArchive ? ARCHIVE : ""));
+        cluster.setup.configuration =
+                SimSetup.configuration(ROUTES, hasArchive ? withArchive(OWN) : OWN, rules);
         cluster.setup.deliverTo((_, sent) -> {
             Alert alert = sent.alerts().getFirst();
             if (!alert.isResolved(sent.now()) && alert.labels().has("n")) {
@@ -101,6 +120,28 @@ final class SickMemberRun {
             }
         });
         services = new SimServices(cluster);
+        if (hasArchive) {
+            services.addUnreachableStorage("archive");
+        }
+    }
+
+    private static String withArchive(String own) {
+        return own.replace(
+                        "storages:\n",
+                        "storages:\n"
+                            + "- {name: archive, query: {urls: ['http://archive']}, write: {url:"
+                            + " 'http://archive/write'}}\n")
+                .replace("groups: [", "groups: [{group: archive, storage: archive}, ");
+    }
+
+    static Result ofOneBesideAnOutage(int seed, Sickness sickness) throws IOException {
+        return new SickMemberRun(seed, true).run(sickness, false);
+    }
+
+    static Result ofOneWithTwo(int seed, Sickness one, Sickness other) throws IOException {
+        var run = new SickMemberRun(seed);
+        run.second = Optional.of(other);
+        return run.run(one, false);
     }
 
     static Result ofOne(int seed, Sickness sickness) throws IOException {
@@ -128,6 +169,7 @@ final class SickMemberRun {
             schedule(start, from, cluster.live().get(victim));
             List<String> victims = hitsAll ? cluster.names() : List.of(victim);
             cluster.at(from, () -> victims.forEach(name -> inject(sickness, name)));
+            second.ifPresent(other -> cluster.at(from, () -> inject(other, victim)));
             cluster.at(from.plus(FAULT), () -> heal(sickness, victims));
             cluster.time.advance(Duration.ofSeconds(80));
 
@@ -215,11 +257,19 @@ final class SickMemberRun {
             case WRITES_HANG -> services.cut(name, Way.WRITES, Failure.HANGS);
             case ALERTS_REFUSED -> services.cut(name, Way.ALERTS, Failure.REFUSED);
             case ALERTS_HANG -> services.cut(name, Way.ALERTS, Failure.HANGS);
+            case STALE_SECRET -> cluster.setup.troubles.put(name, REFUSED);
+            case PAUSED_GATEWAY -> cluster.setup.troubles.put(name, PAUSED);
+            case SENDS_NO_PACKETS ->
+                    cluster.names().stream()
+                            .filter(peer -> !peer.equals(name))
+                            .forEach(peer -> cluster.network.cut(name, peer));
         }
     }
 
     private void heal(Sickness sickness, List<String> victims) {
         services.heal();
+        cluster.setup.troubles.clear();
+        cluster.network.healAll();
         for (String name : victims) {
             cluster.disk(name).full(false);
             cluster.disk(name).stalled(false);

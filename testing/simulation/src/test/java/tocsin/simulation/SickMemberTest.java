@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.problem.internal.ProblemKind;
 import tocsin.simulation.SickMemberRun.Sickness;
@@ -26,9 +28,17 @@ final class SickMemberTest {
     private static final int FIRST_SEED = Integer.getInteger("tocsin.sick.first", 0);
     private static final Duration ALLOWED_DELAY = Duration.ofMinutes(2);
 
-    /// Members that all have the same wrong clock agree with each other.
+    /// Members that all have the same wrong clock agree with each other, and no page gets past a
+    /// receiver that refuses all.
     private static final List<Sickness> OF_ALL =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(Sickness.KILLED, Sickness.WRONG_CLOCK)));
+            List.copyOf(
+                    EnumSet.complementOf(
+                            EnumSet.of(
+                                    Sickness.KILLED,
+                                    Sickness.WRONG_CLOCK,
+                                    Sickness.STALE_SECRET,
+                                    Sickness.PAUSED_GATEWAY,
+                                    Sickness.SENDS_NO_PACKETS)));
 
     static IntStream seeds() {
         return IntStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
@@ -39,9 +49,37 @@ final class SickMemberTest {
     void aSickMemberCostsNoMoreThanADeadOne(int seed) throws IOException {
         SickMemberRun.Result dead = SickMemberRun.ofOne(seed, Sickness.KILLED);
         assertThat(dead.pages().keySet()).as("seed %d", seed).isEqualTo(dead.incidents());
-        for (Sickness sickness : EnumSet.complementOf(EnumSet.of(Sickness.KILLED))) {
+        for (Sickness sickness :
+                EnumSet.complementOf(EnumSet.of(Sickness.KILLED, Sickness.SENDS_NO_PACKETS))) {
             assertNoWorse(SickMemberRun.ofOne(seed, sickness), dead, sickness + ", seed " + seed);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STALE_SECRET, QUERIES_REFUSED", "PAUSED_GATEWAY, FULL_DISK"})
+    void twoFaultsCostNoMoreThanADeadMember(Sickness one, Sickness other) throws IOException {
+        assertNoWorse(
+                SickMemberRun.ofOneWithTwo(1, one, other),
+                SickMemberRun.ofOne(1, Sickness.KILLED),
+                one + " and " + other);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anOutageThatAllHaveKeepsNoSickMemberAtWork(int seed) throws IOException {
+        assertNoWorse(
+                SickMemberRun.ofOneBesideAnOutage(seed, Sickness.QUERIES_REFUSED),
+                SickMemberRun.ofOneBesideAnOutage(seed, Sickness.KILLED),
+                "seed " + seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aOneWayPartitionSkipsNoEvaluation(int seed) throws IOException {
+        SickMemberRun.Result result = SickMemberRun.ofOne(seed, Sickness.SENDS_NO_PACKETS);
+
+        assertThat(result.pages().keySet()).isEqualTo(result.incidents());
+        assertThat(result.problems()).doesNotContain(ProblemKind.EVALUATIONS_SKIPPED);
     }
 
     private static void assertNoWorse(

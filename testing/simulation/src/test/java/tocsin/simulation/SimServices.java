@@ -90,6 +90,41 @@ final class SimServices implements AutoCloseable {
         cluster.setup.alertmanagerClient = process -> Optional.of(alertmanagerOf(process));
     }
 
+    /// Adds a storage whose queries fail on all members.
+    void addUnreachableStorage(String name) {
+        SeriesSource source =
+                _ ->
+                        new SeriesSource.Selector() {
+                            @Override
+                            public SeriesSource.Selection select(
+                                    long from, long to, Patience patience) throws SourceException {
+                                throw new SourceException("no route to host", new IOException());
+                            }
+
+                            @Override
+                            public void close() {}
+                        };
+        cluster.setup.storages =
+                process -> {
+                    Served working = storageOf(process);
+                    return Map.of(
+                            STORAGE,
+                            working,
+                            name,
+                            new Served(
+                                    expressionsOn(source), working.samples(), (text, _) -> text));
+                };
+    }
+
+    private static PromqlExpressions expressionsOn(SeriesSource source) {
+        return new PromqlExpressions(
+                new Engine(
+                        source,
+                        EngineOptions.SERVER,
+                        Engine.Limits.SERVER,
+                        new EngineMetrics(new PrometheusRegistry())));
+    }
+
     void cut(String member, Way way, Failure failure) {
         broken.put(new Route(member, way), failure);
     }
@@ -126,14 +161,8 @@ final class SimServices implements AutoCloseable {
                         process.threads,
                         transport,
                         new RemoteWriteMetrics(process.registry()));
-        SeriesSource source = matchers -> remote(process, matchers);
-        var engine =
-                new Engine(
-                        source,
-                        EngineOptions.SERVER,
-                        Engine.Limits.SERVER,
-                        new EngineMetrics(new PrometheusRegistry()));
-        return new Served(new PromqlExpressions(engine), sink, (text, _) -> text);
+        return new Served(
+                expressionsOn(matchers -> remote(process, matchers)), sink, (text, _) -> text);
     }
 
     private SeriesSource.Selector remote(SimEnvironment process, List<Matcher> matchers) {

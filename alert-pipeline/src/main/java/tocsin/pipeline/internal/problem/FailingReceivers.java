@@ -5,6 +5,7 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.oncall.internal.OnCallHost;
+import tocsin.outbox.Health;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.Place;
@@ -55,7 +56,7 @@ final class FailingReceivers implements Detector {
     private Set<Place> broken = Set.of();
 
     /// @param lost the user's alerts that an outbox entry has not delivered
-    private record Failure(State state, String cause, List<Alert> lost) {}
+    private record Failure(State state, String reason, String cause, List<Alert> lost) {}
 
     FailingReceivers(AlertPipeline pipeline, OnCallHost host, PagingFailures paging) {
         this.pipeline = pipeline;
@@ -95,10 +96,14 @@ final class FailingReceivers implements Detector {
             }
             if (!failures.isEmpty()) {
                 found.add(problem(place, failures, covered.contains(place.receiver()), now));
+            } else if (pipeline.notifications().goesLast(place)) {
+                each.health().lastFailure().ifPresent(last -> found.add(goesLast(place, last)));
             } else if (each.health().failures() > 0) {
                 each.health()
                         .lastFailure()
-                        .ifPresent(last -> found.add(problem(place, State.QUIET, last.cause())));
+                        .ifPresent(last ->
+                                found.add(
+                                        problem(place, State.QUIET, last.reason(), last.cause())));
             }
         }
         broken = failing;
@@ -136,6 +141,7 @@ final class FailingReceivers implements Detector {
                 failures.add(
                         new Failure(
                                 state(receiver, entry, attempt.get(), now),
+                                attempt.get().reason(),
                                 attempt.get().cause(),
                                 firingAfter(entry, now.minus(Problem.RECENT)).toList()));
             }
@@ -196,11 +202,26 @@ final class FailingReceivers implements Detector {
                         && lost.stream()
                                 .noneMatch(each -> pipeline.silences().muting(each, now).isEmpty());
         boolean waits = worst.state() == State.FIRING && (isCovered || isSilenced);
-        return problem(place, waits ? State.PENDING : worst.state(), worst.cause())
+        return problem(place, waits ? State.PENDING : worst.state(), worst.reason(), worst.cause())
                 .losing(lost.stream());
     }
 
-    private Problem problem(Place place, State state, String cause) {
+    private Problem goesLast(Place place, Health.Failure failure) {
+        return Problem.quiet(
+                        ProblemKind.STEPPED_ASIDE,
+                        "This member goes last for %s, because peers have delivered what it could not"
+                                .formatted(place),
+                        "Check this member's secrets and proxy, and send a test message from it."
+                                + " Last error: "
+                                + Problem.excerpt(failure.cause()))
+                .ownedBy(host.reach().scopeOf(place.receiver()));
+    }
+
+    private Problem problem(Place place, State state, String reason, String cause) {
+        String advice =
+                reason.equals(Delivery.Reason.RATE_LIMITED.label())
+                        ? "The provider is limiting the rate"
+                        : "Check its address and credentials";
         return new Problem(
                         ProblemKind.RECEIVER_FAILING,
                         Labels.of(
@@ -210,8 +231,8 @@ final class FailingReceivers implements Detector {
                                 place.integration() + "[" + place.index() + "]"),
                         state,
                         "Notifications to " + place + " are failing",
-                        "Check its address and credentials; `tocsin outbox show` lists what is"
-                                + " undelivered. Last error: "
+                        advice
+                                + "; `tocsin outbox show` lists what is undelivered. Last error: "
                                 + Problem.excerpt(cause))
                 .ownedBy(host.reach().scopeOf(place.receiver()));
     }

@@ -140,6 +140,11 @@ public final class PipelineOutboxService implements OutboxService {
         for (Integration each : receiver.get().integrations()) {
             tested.add(part.shadow().isPresent() ? refused(name, each) : test(name, each));
         }
+        for (Tested each : tested) {
+            if (each.delivery() instanceof Delivery.Delivered) {
+                part.loop().surely(() -> part.pipeline().notifications().tested(each.place()));
+            }
+        }
         return Optional.of(tested);
     }
 

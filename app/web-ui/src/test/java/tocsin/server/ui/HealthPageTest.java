@@ -1,7 +1,5 @@
 package tocsin.server.ui;
 
-import java.net.http.HttpResponse;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AutoClose;
@@ -14,6 +12,7 @@ import tocsin.problem.internal.ListedProblem;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 
+import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package tocsin.server.cli.routingtest;
 
-import tocsin.pipeline.internal.problem.Audience;
-
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
@@ -17,6 +15,7 @@ import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.GroupView;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.pipeline.internal.problem.Audience;
 import tocsin.rules.unittest.Failure;
 import tocsin.rules.unittest.RuleTestFile.GroupCheck;
 import tocsin.rules.unittest.RuleTestFile.InputAlert;

@@ -1,0 +1,164 @@
+package tocsin.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.notify.Delivery;
+import tocsin.notify.Delivery.Reason;
+import tocsin.outbox.Place;
+import tocsin.pipeline.OnCallWorld.Sent;
+import tocsin.pipeline.World.Member;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What one member sees on its way to a receiver is not taken for the state of that receiver. Each
+/// incident has twelve groups, so that every member goes first for some.
+final class OneMembersTroubleTest {
+    private static final int GROUPS = 12;
+    private static final Place ANA = new Place("ana", "webhook", 0);
+    private static final Delivery MAINTENANCE =
+            new Delivery.TryLater(Duration.ofMinutes(10), Reason.SERVER_ERROR, "503");
+    private static final Delivery TIMEOUT =
+            new Delivery.TryLater(
+                    Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, "timed out", true);
+
+    private final OnCallWorld onCall = new OnCallWorld();
+    private final World world = onCall.world;
+
+    /// By member, the result of its requests to Ana.
+    private final Map<String, Delivery> troubles = new HashMap<>();
+
+    private int incidents;
+
+    private void start() {
+        var working = world.answer;
+        world.answer =
+                about ->
+                        about.receiver().equals("ana") && troubles.containsKey(world.sender)
+                                ? troubles.get(world.sender)
+                                : working.apply(about);
+        onCall.start(3);
+        world.advance(5);
+    }
+
+    /// Returns the pages of three minutes, each with its seconds after `group_wait`.
+    private List<Sent> incident() {
+        onCall.delivered.clear();
+        long due = onCall.second() + 30;
+        incidents++;
+        for (int i = 0; i < GROUPS; i++) {
+            onCall.first().post(world.firingForADay("Down" + incidents + "_" + i, "x"));
+        }
+        world.advance(180);
+        return onCall.delivered.stream()
+                .map(each -> new Sent(each.second() - due, each.receiver(), each.firing()))
+                .toList();
+    }
+
+    private static void assertOnlyAnaIsPagedWithin(long seconds, List<Sent> pages) {
+        assertThat(pages)
+                .hasSize(GROUPS)
+                .allMatch(each -> each.receiver().equals("ana") && each.second() <= seconds);
+    }
+
+    private boolean goesLast() {
+        return onCall.first().pipeline.notifications().goesLast(ANA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void staleSecretsWakeNoBackup(int stale) {
+        for (int i = 0; i < stale; i++) {
+            troubles.put("m" + i, OnCallWorld.REFUSED);
+        }
+        start();
+        assertOnlyAnaIsPagedWithin(1, incident());
+    }
+
+    @Test
+    void aSecretThatIsWrongEverywhereReachesTheFallbackInFiveSeconds() {
+        List.of("m0", "m1", "m2").forEach(name -> troubles.put(name, OnCallWorld.REFUSED));
+        start();
+        assertThat(incident())
+                .hasSize(GROUPS)
+                .allMatch(each -> each.receiver().equals("lead") && each.second() <= 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thePauseOfOneGatewayHoldsNoPeerForLong(boolean templated) {
+        world.templatedTarget = templated;
+        troubles.put("m0", MAINTENANCE);
+        start();
+        assertOnlyAnaIsPagedWithin(16, incident());
+        assertOnlyAnaIsPagedWithin(16, incident());
+    }
+
+    @Test
+    void aProviderThatPausesEverybodyGetsOneRequestFromEachMember() {
+        List.of("m0", "m1", "m2").forEach(name -> troubles.put(name, MAINTENANCE));
+        start();
+        onCall.fire("1");
+        world.advance(35);
+        incident();
+        incident();
+        assertThat(world.sent).filteredOn(line -> line.contains(" ana,")).hasSize(3);
+    }
+
+    @Test
+    void aMemberWhoseRequestsHangGoesLastUntilItSucceeds() {
+        troubles.put("m0", TIMEOUT);
+        world.slowSenders.put("m0", Duration.ofMinutes(1));
+        start();
+        assertOnlyAnaIsPagedWithin(61, incident());
+        assertThat(goesLast()).isTrue();
+        assertOnlyAnaIsPagedWithin(1, incident());
+
+        onCall.first().pipeline.notifications().tested(ANA);
+        assertThat(goesLast()).isFalse();
+    }
+
+    @Test
+    void aStaleSecretAndAPausedGatewayTogetherCostOneTurn() {
+        troubles.put("m0", OnCallWorld.REFUSED);
+        troubles.put("m1", MAINTENANCE);
+        start();
+        assertOnlyAnaIsPagedWithin(16, incident());
+        assertOnlyAnaIsPagedWithin(16, incident());
+        assertThat(goesLast()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetryOrATestOnOneMemberEndsTheFailuresOfAll(boolean isTest) {
+        onCall.failing.put("ana", OnCallWorld.REFUSED);
+        start();
+        onCall.fire("1");
+        world.advance(90);
+        assertThat(onCall.members).allMatch(member -> failures(member) > 0);
+
+        onCall.failing.clear();
+        var notifications = onCall.first().pipeline.notifications();
+        if (isTest) {
+            notifications.tested(ANA);
+        } else {
+            notifications.letters().retry(notifications.letters().open().getFirst().key());
+        }
+        world.advance(5);
+        assertThat(onCall.members).allMatch(member -> failures(member) == 0);
+        assertThat(goesLast()).isFalse();
+    }
+
+    private static long failures(Member member) {
+        return member.pipeline.notifications().destinations().stream()
+                .filter(each -> each.place().equals(ANA))
+                .mapToLong(each -> each.health().failures())
+                .sum();
+    }
+}
