@@ -81,6 +81,15 @@ final class OneMembersTroubleTest {
         assertOnlyAnaIsPagedWithin(1, incident());
     }
 
+    /// A known limit: the escalation does not wait for a request that is under way.
+    @Test
+    void aPeerThatNeedsOverFiveSecondsWakesTheBackupToo() {
+        troubles.put("m0", OnCallWorld.REFUSED);
+        List.of("m1", "m2").forEach(name -> world.slowSenders.put(name, Duration.ofSeconds(8)));
+        start();
+        assertThat(incident()).extracting(Sent::receiver).containsOnly("ana", "lead");
+    }
+
     @Test
     void aSecretThatIsWrongEverywhereReachesTheFallbackInFiveSeconds() {
         List.of("m0", "m1", "m2").forEach(name -> troubles.put(name, OnCallWorld.REFUSED));
