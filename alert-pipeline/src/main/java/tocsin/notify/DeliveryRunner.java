@@ -378,6 +378,10 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             return;
         }
         store.leases().beginSend(key);
+        if (followsRefusal()) {
+            // Escalations then wait for this request, however slow it is.
+            store.outbox().reopen(key);
+        }
         if (!leased.containsAll(send.selection().unsent())) {
             lease(send.selection().unsent());
         }
@@ -573,17 +577,19 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                 pending.onlyResolved(plan)
                         .map(owner::resolutionHeldUntil)
                         .reduce(since.plus(policy().minorityHold()), Instants::later);
-        boolean wasRefused =
-                state.retry().attempts() == 0
-                        && store.outbox()
-                                .open(key)
-                                .filter(entry ->
-                                        entry.state() == Letter.State.DEAD
-                                                && !entry.lastAt()
-                                                        .isBefore(
-                                                                since.minus(timing().ackTimeout())))
-                                .isPresent();
-        return store.leases().policy(key, since, wasRefused, Duration.between(since, heldUntil));
+        return store.leases()
+                .policy(key, since, followsRefusal(), Duration.between(since, heldUntil));
+    }
+
+    /// Whether a peer has just given up this notification, which this member has not tried.
+    private boolean followsRefusal() {
+        Instant due = state.retry().since().minus(timing().ackTimeout());
+        return state.retry().attempts() == 0
+                && store.outbox()
+                        .open(key)
+                        .filter(entry -> entry.state() == Letter.State.DEAD)
+                        .filter(entry -> !entry.lastAt().isBefore(due))
+                        .isPresent();
     }
 
     @Override

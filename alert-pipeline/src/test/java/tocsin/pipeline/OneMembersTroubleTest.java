@@ -81,13 +81,12 @@ final class OneMembersTroubleTest {
         assertOnlyAnaIsPagedWithin(1, incident());
     }
 
-    /// A known limit: the escalation does not wait for a request that is under way.
     @Test
-    void aPeerThatNeedsOverFiveSecondsWakesTheBackupToo() {
+    void aPeersSlowRequestWakesNoBackup() {
         troubles.put("m0", OnCallWorld.REFUSED);
-        List.of("m1", "m2").forEach(name -> world.slowSenders.put(name, Duration.ofSeconds(8)));
+        List.of("m1", "m2").forEach(name -> world.slowSenders.put(name, Duration.ofSeconds(25)));
         start();
-        assertThat(incident()).extracting(Sent::receiver).containsOnly("ana", "lead");
+        assertOnlyAnaIsPagedWithin(26, incident());
     }
 
     @Test
