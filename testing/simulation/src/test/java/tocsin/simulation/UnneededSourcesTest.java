@@ -61,13 +61,19 @@ final class UnneededSourcesTest {
     }
 
     @Test
-    void oneOfSeveralIsGivenUpWithinAnHourUnlessItIsExpected() {
+    void oneOfSeveralIsReportedAcrossARestartUntilItIsRetired() {
         String own = "evaluation: {per_source: [{file: rules.yml, labels: [cluster], %s}]}";
         try (var site = afterTrial(own.replace("%s", ""), DOWN)) {
             site.scrape("us", "up");
-            assertThat(site.pass(60)).containsExactly(FIRES, ENDS);
+            assertThat(site.pass(70)).containsExactly(FIRES);
+            site.downtime(1);
+            assertThat(site.pass(20)).isEmpty();
+            assertThat(site.problems()).containsExactly("source_silent firing");
+            site.retire("TocsinSourceSilent");
+            assertThat(site.pass(10)).containsExactly(ENDS);
             site.downtime(1);
             assertThat(site.pass(10)).isEmpty();
+            assertThat(site.problems()).isEmpty();
         }
         try (var site = afterTrial(own.replace("%s", "expect: [{cluster: eu}]"), DOWN)) {
             site.scrape("us", "up");
