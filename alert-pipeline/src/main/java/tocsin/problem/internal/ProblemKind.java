@@ -64,6 +64,7 @@ public enum ProblemKind {
     MIXED_MODES(Level.WARNING, "cluster"),
     SERIES_WITHOUT_SOURCE(
             Level.WARNING, "sources", Alarm.after(20, "TocsinSeriesWithoutSource", Origin.MEMBER)),
+    SOURCES_MERGED(Level.WARNING, "sources", Alarm.after(20, "TocsinSourcesMerged", Origin.MEMBER)),
     TEAMS_OPEN(Level.WARNING, "teams"),
     TEAM_CONFIG_REJECTED(
             Level.WARNING, "teams", Alarm.after(10, "TocsinTeamConfigRejected", Origin.MEMBER)),

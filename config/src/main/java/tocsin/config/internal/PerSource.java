@@ -12,11 +12,13 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// An entry of `evaluation.per_source`.
 ///
 /// @param file a pattern, in which `*` matches any text and `?` one character
 /// @param folder the base of a relative pattern
+/// @param labels those that tell sources apart; empty if its files run once, on all sources
 /// @param expected the sources that are evaluated even without samples
 /// @param only its only sources; empty for any
 /// @param matchers what its sources must match
@@ -46,8 +48,16 @@ public record PerSource(
             fields.problem("file", "expected a pattern of rule files");
         }
         List<String> labels = fields.texts("labels").stream().distinct().toList();
-        if (labels.isEmpty()) {
-            fields.problem("labels", "expected the labels that tell the sources apart");
+        if (fields.node("labels").isEmpty()) {
+            fields.problem(
+                    "labels",
+                    "expected the labels that tell the sources apart, or [] for all sources"
+                            + " together");
+        } else if (labels.isEmpty()) {
+            Stream.of("expect", "only", "max_sources")
+                    .filter(fields::has)
+                    .forEach(key ->
+                            fields.problem(key, "needs the labels that tell the sources apart"));
         }
         try {
             labels.forEach(Scope::checkLabel);
@@ -113,9 +123,20 @@ public record PerSource(
         return List.copyOf(matchers);
     }
 
+    /// Whether its files run once for each source.
+    public boolean isSplit() {
+        return !labels.isEmpty();
+    }
+
+    /// The entries whose files run once for each source.
+    public static List<PerSource> split(List<PerSource> entries) {
+        return entries.stream().filter(PerSource::isSplit).toList();
+    }
+
     /// Whether its files may run for a source.
     public boolean allows(Labels source) {
-        return source.size() == labels.size()
+        return isSplit()
+                && source.size() == labels.size()
                 && labels.stream().allMatch(source::has)
                 && (only.isEmpty() || only.contains(source))
                 && Matcher.all(matchers, source);
@@ -126,8 +147,13 @@ public record PerSource(
         return group.scope().isEmpty() && !group.file().contains("://");
     }
 
-    /// The first entry that selects a group.
+    /// The entry by which a group runs once for each source.
     public static Optional<PerSource> of(List<PerSource> entries, RuleGroupSpec group) {
+        return first(entries, group).filter(PerSource::isSplit);
+    }
+
+    /// The first entry that selects a group.
+    public static Optional<PerSource> first(List<PerSource> entries, RuleGroupSpec group) {
         return isEligible(group)
                 ? entries.stream().filter(entry -> entry.matches(group.file())).findFirst()
                 : Optional.empty();

@@ -52,6 +52,7 @@ public final class Sources {
     private Map<Set<String>, SourceSearch.Result> searched = Map.of();
     private Optional<String> teamLabel = Optional.empty();
     private boolean recheck;
+    private List<Labels> silent = List.of();
 
     /// The sources of each entry, by its pattern of files.
     private Map<String, Set<Labels>> running = Map.of();
@@ -108,6 +109,11 @@ public final class Sources {
         teamLabel = ofTeams;
     }
 
+    /// Sets the sources that stay known without samples, because their alarms fire.
+    public void keep(List<Labels> sources) {
+        silent = sources;
+    }
+
     /// Replaces each group that an entry selects with its copies. Blocks.
     public List<RuleGroupSpec> expand(
             List<RuleGroupSpec> groups, List<PerSource> entries, Instant now) {
@@ -116,12 +122,13 @@ public final class Sources {
                 .flatMap(group -> group.rules().stream())
                 .filter(RuleSpec.Recording.class::isInstance)
                 .forEach(rule -> written.add(rule.name()));
-        search(entries, written, now);
+        List<PerSource> split = PerSource.split(entries);
+        search(split, written, now);
 
         var leftOut = new TreeSet<Labels>();
         var chosen = new HashMap<String, Set<Labels>>();
         var files = new TreeMap<Labels, Set<String>>();
-        entries.forEach(entry -> chosen.computeIfAbsent(entry.file(), _ -> choose(entry, leftOut)));
+        split.forEach(entry -> chosen.computeIfAbsent(entry.file(), _ -> choose(entry, leftOut)));
         running = chosen;
         chosen.values()
                 .forEach(sources -> sources.forEach(source -> files.put(source, new TreeSet<>())));
@@ -159,7 +166,7 @@ public final class Sources {
         found =
                 new Found(
                         files,
-                        excluded(entries),
+                        excluded(split),
                         List.copyOf(leftOut),
                         exporters,
                         copied,
@@ -211,6 +218,11 @@ public final class Sources {
                                 .thenComparingInt(each -> -each.getValue().series()))
                 .forEachOrdered(each ->
                         (chosen.size() < entry.maxSources() ? chosen : leftOut).add(each.getKey()));
+        for (Labels source : silent) {
+            if (entry.allows(source) && chosen.size() < entry.maxSources()) {
+                chosen.add(source);
+            }
+        }
         return chosen;
     }
 

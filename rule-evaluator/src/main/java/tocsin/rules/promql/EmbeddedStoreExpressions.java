@@ -3,6 +3,7 @@ package tocsin.rules.promql;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.internal.DamageAwareSelector;
 import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
@@ -18,6 +19,7 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.ScopedExpressions;
+import tocsin.rules.internal.group.SourceDirectory;
 import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Duration;
@@ -31,7 +33,7 @@ import java.util.function.ToLongFunction;
 
 /// Expressions over the embedded store, whose samples are pushed by senders that may lag. Results
 /// are plain PromQL. In addition, rules can find overdue series and evaluate past times again.
-public final class EmbeddedStoreExpressions implements Expressions {
+public final class EmbeddedStoreExpressions implements Expressions, SourceDirectory.Holder {
     private final Engine engine;
     private final PromqlExpressions plain;
     private final Supplier<Duration> tolerance;
@@ -48,6 +50,11 @@ public final class EmbeddedStoreExpressions implements Expressions {
         this.engine = engine;
         this.plain = plain;
         this.tolerance = tolerance;
+    }
+
+    @Override
+    public Optional<SourceDirectory> directory() {
+        return SourceDirectory.of(AttributedSeries.lookupOf(engine.source()));
     }
 
     @Override

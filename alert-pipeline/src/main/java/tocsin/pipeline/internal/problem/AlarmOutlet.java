@@ -5,6 +5,7 @@ import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.Notices;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.problem.internal.ProblemKind.Origin;
@@ -79,6 +80,13 @@ public final class AlarmOutlet {
                 .map(alarm ->
                         Problem.of(kindOf(alarm), alarm, alarm.annotations().get(DESCRIPTION)))
                 .toList();
+    }
+
+    /// The labels of a problem's alarm before relabeling. A detector may have lowered its severity.
+    Labels usualLabels(Problem problem) {
+        Labels usual = AlarmLabels.of(problem.kind(), problem.subject());
+        Labels lowered = AlarmLabels.withSeverity(problem.kind(), usual, "warning");
+        return timed.containsKey(lowered) && !timed.containsKey(usual) ? lowered : usual;
     }
 
     private static ProblemKind kindOf(Alert alarm) {

@@ -35,7 +35,9 @@ record AlarmRows(
         return switch (problem.kind()) {
             case RELOAD_FAILED, CONFIG_INVALID, OVERLOADED -> false;
             case RECEIVER_FAILING, PAGING_FAILED -> problem.lost().isEmpty() || hasLostPage;
-            case TEAM_CONFIG_REJECTED, SERIES_WITHOUT_SOURCE -> false;
+            case TEAM_CONFIG_REJECTED, SERIES_WITHOUT_SOURCE, SOURCES_MERGED -> false;
+            // Its detector lowers the severity while another source lives.
+            case SOURCE_SILENT -> !usual.has(AlarmLabels.COPY);
             case TEAM_LIMIT_REACHED -> hasLostPage;
             case ALERTS_UNROUTED ->
                     problem.lost().stream()

@@ -176,8 +176,8 @@ final class ProblemAlerts {
                 Labels.of("summary", visible.summary(), "description", problem.advice()));
     }
 
-    private static Labels usualLabels(Problem problem) {
-        return AlarmLabels.of(problem.kind(), problem.subject());
+    private Labels usualLabels(Problem problem) {
+        return outlet.usualLabels(problem);
     }
 
     private static Origin origin(ProblemKind kind) {

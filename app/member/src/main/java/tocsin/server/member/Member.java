@@ -4,6 +4,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.alertmanagers.Alertmanagers;
+import tocsin.config.internal.PerSource;
 import tocsin.mesh.wire.Lane;
 import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.problem.internal.Absence;
@@ -272,7 +273,7 @@ public final class Member {
                     configuration.rules(),
                     group -> stored.lastChange(group).orElse("a change to " + group.file()));
             rulesLoaded.run();
-            if (!searching && !configuration.settings().perSource().isEmpty()) {
+            if (!searching && !PerSource.split(configuration.settings().perSource()).isEmpty()) {
                 searching = true;
                 environment.executor("sources", Work.CONFIGURATION).execute(this::followSources);
             }

@@ -65,7 +65,15 @@ public final class ConsoleQueries implements Queries {
 
     /// What a group's rules read.
     public Queries.Storage readBy(RuleGroupSpec group) {
-        return storage(storageOf(group)).readBy(group);
+        String name = storageOf(group);
+        ConfinableQueries storage = storage(name);
+        // No scope has a member's own `up`.
+        if (name.equals(Storages.LOCAL)
+                && group.scope().isEmpty()
+                && storage instanceof EngineQueries local) {
+            return new EngineQueries(local.engine().withoutOwnSeries());
+        }
+        return storage.readBy(group);
     }
 
     /// The part of the embedded store that a group's rules may read.

@@ -103,7 +103,7 @@ public record ServerFiles(
             List<RuleGroupSpec> selected =
                     rules.stream()
                             .filter(group ->
-                                    PerSource.of(entries, group).equals(Optional.of(entry)))
+                                    PerSource.first(entries, group).equals(Optional.of(entry)))
                             .toList();
             if (selected.isEmpty()) {
                 problems.warn(
@@ -114,7 +114,7 @@ public record ServerFiles(
                                 "the entry selects no rule group"));
             }
             for (RuleGroupSpec group : selected) {
-                if (tocsin.storages().of(group).equals(Storages.LOCAL)) {
+                if (!entry.isSplit() || tocsin.storages().of(group).equals(Storages.LOCAL)) {
                     continue;
                 }
                 problems.add(

@@ -16,6 +16,7 @@ import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.internal.TenantIds;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.parse.ParseException;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.source.SeriesSource;
@@ -114,6 +115,12 @@ public final class Engine {
         return labels.isEmpty()
                 ? this
                 : new Engine(this, new SourceSeries(source, labels), rewrite, List.of(), null);
+    }
+
+    /// A view of the embedded store that has the members' own series only for the selectors that
+    /// ask for them.
+    public Engine withoutOwnSeries() {
+        return new Engine(this, new WithoutOwnSeries(source), rewrite, hidden, null);
     }
 
     /// A view of an engine that is confined to one tenant. Only the queries that name the tenant's

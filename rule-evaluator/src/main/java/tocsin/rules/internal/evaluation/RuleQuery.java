@@ -18,6 +18,7 @@ import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.DamagedInputs;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
+import tocsin.rules.internal.state.SilentInputs;
 import tocsin.rules.internal.state.Tick;
 
 import java.util.HashMap;
@@ -44,6 +45,7 @@ final class RuleQuery {
     private final Map<Labels, Long> open;
     private final List<RuleIndex.Source> sources;
     private final DamagedInputs damaged;
+    private final SilentInputs silent;
     private final Optional<LogQuotes> quotes;
 
     /// The states of the active alerts, if a template needs them.
@@ -82,6 +84,7 @@ final class RuleQuery {
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.open = holds ? context.stored().openSince(group, rule, tick.slot()) : Map.of();
         this.sources = holds ? late.sources(rule) : List.of();
+        this.silent = SilentInputs.of(rule, sources, open, context.stored());
         this.damaged =
                 new DamagedInputs(
                         sources, open.isEmpty() ? List.of() : context.stored().active(rule.key()));
@@ -134,12 +137,13 @@ final class RuleQuery {
                         List.of(),
                         alerts,
                         OverdueInputs.find(
-                                alerting,
-                                sources,
-                                open,
-                                alerts,
-                                sampleMillis,
-                                input -> late.lateness(group, input)),
+                                        alerting,
+                                        sources,
+                                        open,
+                                        alerts,
+                                        sampleMillis,
+                                        input -> late.lateness(group, input))
+                                .withSilent(silent.keptOpen(alerting, alerts, sampleMillis)),
                         samplesRead(result));
             }
         };

@@ -17,6 +17,7 @@ import tocsin.rules.internal.state.DamagedInputs;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
+import tocsin.rules.internal.state.SilentInputs;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ final class RuleRewind {
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
     private Optional<Map<Labels, Long>> open = Optional.empty();
+    private SilentInputs silent = SilentInputs.NONE;
     private Instant last = Instant.MIN;
     private boolean failed;
 
@@ -89,6 +91,7 @@ final class RuleRewind {
     /// Call it on the loop before a step that may be the last, which then looks for overdue series.
     void nearEnd(Instant slot) {
         open = Optional.of(context.stored().openSince(group, rule, slot));
+        silent = SilentInputs.of(rule, sources, open.get(), context.stored());
     }
 
     /// Evaluates the rule again, and returns what it writes for that time. Blocks.
@@ -150,7 +153,7 @@ final class RuleRewind {
         if (open.isPresent()) {
             var unsure = new HashMap<>(open.get());
             unsure.putAll(endedOnOverdue);
-            inputs = overdue(spec, unsure, at);
+            inputs = overdue(spec, unsure, at).withSilent(silent.keptOpen(spec, alerts, at));
         }
         return samples;
     }

@@ -6,17 +6,36 @@ import tocsin.promql.internal.SourceSeries;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 
+import java.util.List;
 import java.util.Optional;
 
 /// How the source or tenant for which a rule runs affects its results. Thread-safe.
 ///
 /// @param series empty for a rule that reads all sources
 /// @param tenantLabel the scope's label, for a rule on a multi-tenant storage
-public record RuleOrigin(Optional<SourceSeries> series, Optional<String> tenantLabel) {
+/// @param directory empty for a rule whose storage does not follow its senders
+public record RuleOrigin(
+        Optional<SourceSeries> series,
+        Optional<String> tenantLabel,
+        Optional<SourceDirectory> directory) {
     static RuleOrigin of(Expressions expressions) {
+        Optional<SourceDirectory> directory =
+                expressions instanceof SourceDirectory.Holder holder
+                        ? holder.directory()
+                        : Optional.empty();
         return expressions instanceof ScopedExpressions scoped
-                ? new RuleOrigin(scoped.sourceSeries(), scoped.tenantLabel())
-                : new RuleOrigin(Optional.empty(), Optional.empty());
+                ? new RuleOrigin(scoped.sourceSeries(), scoped.tenantLabel(), directory)
+                : new RuleOrigin(Optional.empty(), Optional.empty(), directory);
+    }
+
+    /// The source for which the rule runs; empty if it reads all.
+    public Labels source() {
+        return series.map(SourceSeries::source).orElse(Labels.EMPTY);
+    }
+
+    /// The sources whose alarms fire, or have just ended.
+    public List<SourceDirectory.Silence> silences() {
+        return directory.isPresent() ? directory.get().silences() : List.of();
     }
 
     /// Gives a result back an exporter's own label, which the source's has replaced. It does so
@@ -51,8 +70,8 @@ public record RuleOrigin(Optional<SourceSeries> series, Optional<String> tenantL
 
     /// Whether an alert of a rule that reads no series, such as `Watchdog`, may fire.
     public boolean allowsWatchdog(boolean isFiring) {
-        return switch (directory()
-                .map(all -> all.liveness(series.orElseThrow().source()))
+        return switch (directory
+                .map(all -> all.liveness(source()))
                 .orElse(SourceDirectory.Liveness.ALIVE)) {
             case ALIVE -> true;
             case UNKNOWN -> isFiring;
@@ -63,12 +82,6 @@ public record RuleOrigin(Optional<SourceSeries> series, Optional<String> tenantL
     /// Whether a copy was removed because of its source, while its group is still configured.
     public boolean isRetired(RuleGroupSpec removed) {
         String written = SourceGroups.writtenKey(removed);
-        return directory().filter(all -> all.isCopied(written)).isPresent();
-    }
-
-    private Optional<SourceDirectory> directory() {
-        return series.map(SourceSeries::lookup)
-                .filter(SourceDirectory.class::isInstance)
-                .map(SourceDirectory.class::cast);
+        return series.isPresent() && directory.filter(all -> all.isCopied(written)).isPresent();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// The expressions of a storage, confined to a team. Two are equal if their storage and team are,
 /// so that a reload leaves the team's unchanged groups running.
 
-public final class ScopedExpressions implements Expressions {
+public final class ScopedExpressions implements Expressions, SourceDirectory.Holder {
     private final Expressions storage;
     private final Scope scope;
     private final Expressions confined;
@@ -69,6 +69,16 @@ public final class ScopedExpressions implements Expressions {
 
     Optional<SourceSeries> sourceSeries() {
         return sourceSeries;
+    }
+
+    @Override
+    public Optional<SourceDirectory> directory() {
+        if (sourceSeries.isPresent()) {
+            return SourceDirectory.of(sourceSeries.get().lookup());
+        }
+        return storage instanceof SourceDirectory.Holder holder
+                ? holder.directory()
+                : Optional.empty();
     }
 
     @Override

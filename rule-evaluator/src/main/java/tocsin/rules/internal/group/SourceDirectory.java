@@ -3,10 +3,14 @@ package tocsin.rules.internal.group;
 import tocsin.labels.Labels;
 import tocsin.promql.internal.ExporterLabels;
 
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// What rules need to know about sources. It changes without a reload. Thread-safe.
 public final class SourceDirectory implements ExporterLabels.Lookup {
@@ -14,12 +18,33 @@ public final class SourceDirectory implements ExporterLabels.Lookup {
     private volatile Set<String> copiedGroups = Set.of();
     private volatile Function<Labels, Liveness> liveness = _ -> Liveness.ALIVE;
 
+    private volatile Supplier<List<Silence>> silences = List::of;
+
+    /// The expressions of a storage whose senders are followed.
+    public interface Holder {
+        Optional<SourceDirectory> directory();
+    }
+
+    /// A source whose alarm fires, or has just ended.
+    ///
+    /// @param source empty for all senders together
+    /// @param lastSample its last one before the silence, if that is known
+    /// @param isOver whether the source is back and its alarm has ended
+    public record Silence(Labels source, Optional<Instant> lastSample, boolean isOver) {}
+
     /// Whether a source's server would still send the alerts of rules that read no series.
     public enum Liveness {
         ALIVE,
         /// Its samples are overdue, but this member may only have missed them.
         UNKNOWN,
         DEAD
+    }
+
+    /// The directory behind a lookup. A replay has none.
+    public static Optional<SourceDirectory> of(ExporterLabels.Lookup lookup) {
+        return lookup instanceof SourceDirectory directory
+                ? Optional.of(directory)
+                : Optional.empty();
     }
 
     @Override
@@ -39,8 +64,15 @@ public final class SourceDirectory implements ExporterLabels.Lookup {
     }
 
     /// Sets what judges sources. Until then, all are alive.
-    public void judgeBy(Function<Labels, Liveness> judge) {
+    ///
+    /// @param judge gets no labels for a rule that reads all sources
+    public void judgeBy(Function<Labels, Liveness> judge, Supplier<List<Silence>> silent) {
         liveness = judge;
+        silences = silent;
+    }
+
+    List<Silence> silences() {
+        return silences.get();
     }
 
     Liveness liveness(Labels source) {

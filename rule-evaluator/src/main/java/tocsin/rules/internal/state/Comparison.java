@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Runs the [Sender] for the alerts of one rule, updates the ledger, and collects what is due in a
@@ -112,10 +113,9 @@ final class Comparison {
         List<LedgerEntry> entries = ledger.of(rule.key(), id);
         Sender.Input input =
                 superseded.test(id) ? Sender.Input.SUPERSEDED : inputs.of(alert.labels());
-        List<Span> ended = ended(alert, entries);
         RuleAlert after = alert;
         for (Sender.Message message :
-                Sender.decide(new Sender.Fold(alert.state(), ended), entries, input, situation)) {
+                Sender.decide(fold(alert, entries), entries, input, situation)) {
             LedgerEntry entry = message.entry();
             boolean changed = ledger.put(rule.key(), id, entry);
             if (changed
@@ -149,6 +149,20 @@ final class Comparison {
             }
         }
         return after;
+    }
+
+    /// To the sender, an alert that stays open for a silent source has never stopped firing.
+    private Sender.Fold fold(RuleAlert alert, List<LedgerEntry> entries) {
+        if (inputs.silent().contains(alert.labels())
+                && situation.tolerance().isPositive()
+                && !RuleAlerts.isFiring(alert)
+                && !entries.isEmpty()
+                && entries.getLast().isOpen()) {
+            Instant start = entries.getLast().start();
+            return new Sender.Fold(
+                    Optional.of(new AlertState.Firing(start, start, Optional.empty())), List.of());
+        }
+        return new Sender.Fold(alert.state(), ended(alert, entries));
     }
 
     /// The incidents that have ended. Only a rewind can find one before the last in the ledger.

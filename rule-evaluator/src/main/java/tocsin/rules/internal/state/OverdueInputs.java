@@ -35,9 +35,11 @@ import java.util.function.Function;
 ///
 /// @param arriving those of the alerts whose series have late samples that no rewind has covered
 /// @param summary the overdue series, if an alert depends on one
-public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<LateData> summary) {
+/// @param silent the alerts that [SilentInputs] keeps open
+public record OverdueInputs(
+        Set<Labels> alerts, Set<Labels> arriving, Optional<LateData> summary, Set<Labels> silent) {
     public static final OverdueInputs NONE =
-            new OverdueInputs(Set.of(), Set.of(), Optional.empty());
+            new OverdueInputs(Set.of(), Set.of(), Optional.empty(), Set.of());
 
     /// Checks the open alerts that a result lacks. Blocks.
     ///
@@ -110,7 +112,13 @@ public record OverdueInputs(Set<Labels> alerts, Set<Labels> arriving, Optional<L
                 : new OverdueInputs(
                         alerts,
                         arriving,
-                        Optional.of(new LateData(series, Duration.ofMillis(lag), true)));
+                        Optional.of(new LateData(series, Duration.ofMillis(lag), true)),
+                        Set.of());
+    }
+
+    /// The same, with the alerts that stay open while their source is silent.
+    public OverdueInputs withSilent(Set<Labels> keptOpen) {
+        return keptOpen.isEmpty() ? this : new OverdueInputs(alerts, arriving, summary, keptOpen);
     }
 
     Sender.Input of(Labels alert) {

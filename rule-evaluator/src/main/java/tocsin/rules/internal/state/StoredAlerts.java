@@ -76,6 +76,27 @@ public final class StoredAlerts {
         return open;
     }
 
+    /// Those of the alerts of [#openSince] that their receivers have got.
+    List<SilentInputs.OpenAlert> sent(Rule rule, Map<Labels, Long> open) {
+        var sent = new ArrayList<SilentInputs.OpenAlert>();
+        open.forEach((labels, left) -> {
+            Optional<RuleAlert> alert = states.get(rule.key(), labels.fingerprint());
+            for (LedgerEntry entry : ledger.of(rule.key(), labels.fingerprint())) {
+                if (entry.isOpen() && alert.isPresent()) {
+                    sent.add(
+                            new SilentInputs.OpenAlert(
+                                    labels, entry.start(), left, isKeptOpen(alert.get(), entry)));
+                }
+            }
+        });
+        return sent;
+    }
+
+    /// Whether an alert is open only because its source is silent.
+    private static boolean isKeptOpen(RuleAlert alert, LedgerEntry entry) {
+        return entry.status() instanceof LedgerEntry.Open && !RuleAlerts.isFiring(alert);
+    }
+
     private Optional<Instant> heldSince(String rule, Fingerprint alert) {
         return ledger.of(rule, alert).stream()
                 .flatMap(entry ->
@@ -96,13 +117,21 @@ public final class StoredAlerts {
         var late = new ArrayList<LateAlert>();
         for (Fingerprint id : ledger.alerts(ruleKey)) {
             states.get(ruleKey, id)
-                    .flatMap(alert -> late(alert.labels(), ledger.of(ruleKey, id).getLast()))
+                    .flatMap(alert -> late(alert, ledger.of(ruleKey, id).getLast()))
                     .ifPresent(late::add);
         }
         return late;
     }
 
-    private static Optional<LateAlert> late(Labels alert, LedgerEntry last) {
+    private static Optional<LateAlert> late(RuleAlert stored, LedgerEntry last) {
+        Labels alert = stored.labels();
+        if (isKeptOpen(stored, last)) {
+            Instant since =
+                    stored.state().orElse(null) instanceof AlertState.Resolved over
+                            ? over.resolvedAt()
+                            : last.updatedAt();
+            return Optional.of(new LateAlert(alert, LateAlert.Effect.HELD, since));
+        }
         return switch (last.status()) {
             case LedgerEntry.Held held ->
                     Optional.of(new LateAlert(alert, LateAlert.Effect.HELD, held.end()));

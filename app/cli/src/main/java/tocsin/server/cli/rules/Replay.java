@@ -170,7 +170,7 @@ public final class Replay implements Callable<Integer> {
         Change changed = change(rules, config, own);
         for (PerSource entry : changed.perSource()) {
             if (changed.groups().stream()
-                    .noneMatch(group -> PerSource.of(List.of(entry), group).isPresent())) {
+                    .noneMatch(group -> PerSource.first(List.of(entry), group).isPresent())) {
                 globals.streams()
                         .err()
                         .print(

@@ -7,6 +7,7 @@ import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
@@ -88,7 +89,7 @@ public record ReplayStorages(
                             case Source.Read read -> read(read, key.tenant());
                             case Source.Folder _ -> onDisk.apply(name);
                         })
-                .orElseGet(() -> onDisk.apply(name));
+                .orElseGet(() -> new WithoutOwnSeries(onDisk.apply(name)));
     }
 
     static RemoteExpressions server(

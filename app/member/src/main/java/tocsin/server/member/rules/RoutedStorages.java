@@ -10,6 +10,7 @@ import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.internal.AttributedSeries;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
@@ -68,7 +69,9 @@ public final class RoutedStorages {
         this.own = own;
         this.late = new LateArrivals(clock);
         this.externalUrl = externalUrl;
-        Engine engine = queries.forRules(new AttributedSeries(store.store(), store.sources()));
+        Engine engine =
+                queries.forRules(
+                        new AttributedSeries(new WithoutOwnSeries(store.store()), store.sources()));
         embedded =
                 new Served(
                         new EmbeddedStoreExpressions(

@@ -7,6 +7,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 final class SourceActivity implements AutoCloseable {
     static final Matcher UP = Matcher.equal(Labels.METRIC_NAME, "up");
 
-    private static final String OWN_JOB = "tocsin";
     private static final int MAX_WITNESSES = 8;
     private static final long INTERVAL_WINDOW = Duration.ofHours(3).toMillis();
 
@@ -75,11 +75,6 @@ final class SourceActivity implements AutoCloseable {
         this.followedSince = now;
     }
 
-    /// Whether an `up` is that of a member's scrape of itself, which has no further label.
-    static boolean isOwn(Labels up) {
-        return up.size() == 3 && up.has("instance") && up.get("job").equals(OWN_JOB);
-    }
-
     /// Selects the series of all other metrics.
     static Matcher notIn(Set<String> metrics) {
         return Matcher.promql(
@@ -93,7 +88,7 @@ final class SourceActivity implements AutoCloseable {
         var matchers = new ArrayList<>(SourceSeries.matchersOf(source));
         matchers.add(notWritten);
         if (source.isEmpty()) {
-            matchers.add(Matcher.promql(MatchType.NOT_EQUAL, "job", OWN_JOB));
+            matchers.add(Matcher.promql(MatchType.NOT_EQUAL, "job", WithoutOwnSeries.JOB));
         }
         return matchers;
     }
@@ -168,7 +163,9 @@ final class SourceActivity implements AutoCloseable {
     }
 
     private List<Series> ups(long from, long to) throws SourceException {
-        return up.select(from, to).series().stream().filter(each -> !isOwn(each.labels())).toList();
+        return up.select(from, to).series().stream()
+                .filter(each -> !WithoutOwnSeries.isOwnUp(each.labels()))
+                .toList();
     }
 
     private long newestOf(List<Series> all, long from, long to) throws SourceException {
@@ -225,7 +222,7 @@ final class SourceActivity implements AutoCloseable {
     boolean wasRunningAfter(Instant time) throws SourceException {
         long from = time.toEpochMilli();
         long to = followedSince - START_UP;
-        try (var own = store.prepare(List.of(UP, Matcher.equal("job", OWN_JOB)))) {
+        try (var own = store.prepare(List.of(UP, Matcher.equal("job", WithoutOwnSeries.JOB)))) {
             return from < to && newestOf(own.select(from, to).series(), from, to) > from;
         }
     }

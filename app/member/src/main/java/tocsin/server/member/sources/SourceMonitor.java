@@ -1,6 +1,7 @@
 package tocsin.server.member.sources;
 
 import tocsin.config.TocsinFile;
+import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
@@ -11,6 +12,7 @@ import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.internal.group.SourceDirectory.Liveness;
+import tocsin.rules.internal.group.SourceDirectory.Silence;
 import tocsin.rules.internal.time.RuleTiming;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.sources.SourceReport.State;
@@ -18,6 +20,7 @@ import tocsin.storage.local.LocalStore;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -71,6 +74,9 @@ final class SourceMonitor {
     private Instant listeningSince = Instant.EPOCH;
     private boolean wasInMajority;
     private volatile Map<Labels, Status> statuses = Map.of();
+    private volatile Liveness ofAll = Liveness.UNKNOWN;
+    private volatile List<Labels> outlasting = List.of();
+    private final Silences silences = new Silences();
 
     /// What one check knows of this member.
     ///
@@ -88,7 +94,11 @@ final class SourceMonitor {
             State state,
             Liveness liveness,
             Optional<Instant> lastSample,
-            Optional<Duration> delay) {}
+            Optional<Duration> delay) {
+        boolean isOverdue() {
+            return state == State.SILENT || state == State.WAITING;
+        }
+    }
 
     /// @param retention that of the store
     SourceMonitor(
@@ -113,9 +123,22 @@ final class SourceMonitor {
         return statuses;
     }
 
+    /// @param source empty for a rule that reads all sources
     Liveness liveness(Labels source) {
+        if (source.isEmpty()) {
+            return ofAll;
+        }
         Status status = statuses.get(source);
         return status == null ? Liveness.UNKNOWN : status.liveness();
+    }
+
+    List<Silence> silences() {
+        return silences.current();
+    }
+
+    /// The silent sources whose samples have become too old for a search to find.
+    List<Labels> outlasting() {
+        return outlasting;
     }
 
     /// Blocks.
@@ -138,8 +161,34 @@ final class SourceMonitor {
             next.put(each.getKey(), judge(each.getKey(), each.getValue(), at));
         }
         statuses = next;
+        ofAll = livenessOfAll(at);
         endRetired(at);
         endAbsences();
+        boolean raisesAlarms =
+                at.config()
+                        .settings()
+                        .problems()
+                        .allows(ProblemKind.SOURCE_SILENT.alarm().orElseThrow());
+        silences.update(raisesAlarms ? next : Map.of(), alerts, at.now());
+    }
+
+    /// Rules that read no series end when every source that a live rule reads is silent.
+    private Liveness livenessOfAll(Situation at) throws SourceException {
+        List<Status> overdue = statuses.values().stream().filter(Status::isOverdue).toList();
+        if (overdue.isEmpty()) {
+            return Liveness.ALIVE;
+        }
+        // The answer for a source that sends is reused for a minute.
+        Instant minute = at.now().truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
+        for (var each : statuses.entrySet()) {
+            if (each.getValue().liveness() == Liveness.ALIVE
+                    && readers.isRead(each.getKey(), minute, at)) {
+                return Liveness.ALIVE;
+            }
+        }
+        return overdue.stream().allMatch(each -> each.liveness() == Liveness.DEAD)
+                ? Liveness.DEAD
+                : Liveness.UNKNOWN;
     }
 
     private void endAbsences() {
@@ -185,13 +234,12 @@ final class SourceMonitor {
 
     private void follow(Situation at) {
         var wanted = new HashSet<>(at.found().files().keySet());
-        if (at.config().settings().perSource().isEmpty()) {
+        if (PerSource.split(at.config().settings().perSource()).isEmpty()) {
             wanted.add(Labels.EMPTY);
         }
         at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
-        Stream.concat(alerts.sources().stream(), absent.keySet().stream())
-                .filter(source -> hasOutlastedItsSamples(source, at))
-                .forEach(wanted::add);
+        outlasting = reported().filter(source -> hasOutlastedItsSamples(source, at)).toList();
+        wanted.addAll(outlasting);
         followed.forEach((source, activity) -> {
             if (!wanted.contains(source)) {
                 activity.close();
@@ -201,6 +249,11 @@ final class SourceMonitor {
         wanted.forEach(source ->
                 followed.computeIfAbsent(
                         source, _ -> new SourceActivity(store, source, at.now().toEpochMilli())));
+    }
+
+    /// The sources whose alert this member or a peer has raised.
+    private Stream<Labels> reported() {
+        return Stream.concat(alerts.sources().stream(), absent.keySet().stream()).distinct();
     }
 
     /// Samples that are gone sooner were deleted, which retires their source. A member that is

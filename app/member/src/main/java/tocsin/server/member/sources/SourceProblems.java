@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceProblem;
 import tocsin.labels.Labels;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -44,7 +45,9 @@ final class SourceProblems {
     /// Blocks.
     void check(SourceMonitor.Situation at, Map<Labels, SourceMonitor.Status> statuses)
             throws SourceException {
-        var found = new ArrayList<>(unlabelled(at.config().settings().perSource(), at.now()));
+        var found =
+                new ArrayList<>(
+                        unlabelled(PerSource.split(at.config().settings().perSource()), at.now()));
         at.found().excluded().entrySet().stream()
                 .filter(each ->
                         Optional.ofNullable(statuses.get(each.getKey()))
@@ -77,7 +80,7 @@ final class SourceProblems {
         for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
             Labels labels = series.labels();
             if (byJob.size() < MAX_OF_A_KIND
-                    && !SourceActivity.isOwn(labels)
+                    && !WithoutOwnSeries.isOwnUp(labels)
                     && entries.stream()
                             .noneMatch(entry -> entry.labels().stream().allMatch(labels::has))) {
                 last.clear();

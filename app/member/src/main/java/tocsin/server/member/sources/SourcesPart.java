@@ -88,7 +88,7 @@ public final class SourcesPart {
                         settings.store().retention().shortestTime(),
                         settings.query().promql().syntax());
         problems = new SourceProblems(store);
-        with.store().sources().judgeBy(monitor::liveness);
+        with.store().sources().judgeBy(monitor::liveness, monitor::silences);
         new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());
     }
 
@@ -99,6 +99,7 @@ public final class SourcesPart {
 
     /// Searches for sources, and returns the groups to evaluate. Blocks. One thread at a time.
     public List<RuleGroupSpec> expand(Configuration config) {
+        sources.keep(monitor.outlasting());
         List<RuleGroupSpec> groups =
                 sources.expand(
                         config.rules(),

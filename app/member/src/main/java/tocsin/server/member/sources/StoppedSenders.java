@@ -12,6 +12,7 @@ import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.Problem.State;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -105,7 +106,7 @@ public final class StoppedSenders implements Detector {
         long from = now.minus(Absence.NEWS).minus(TOGETHER).toEpochMilli();
         for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
             Optional<Instant> last =
-                    SourceActivity.isOwn(series.labels())
+                    WithoutOwnSeries.isOwnUp(series.labels())
                             ? Optional.empty()
                             : lastSample(series, now);
             if (last.isPresent() && last.get().toEpochMilli() > from) {
