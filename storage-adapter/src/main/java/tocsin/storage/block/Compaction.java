@@ -3,10 +3,10 @@ package tocsin.storage.block;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.promql.internal.Merging;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
-import tocsin.storage.chunk.Merging;
 import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.CorruptDataException;
 

@@ -1,7 +1,7 @@
 package tocsin.storage.block;
 
+import tocsin.promql.internal.Merging;
 import tocsin.promql.value.SampleBuffer;
-import tocsin.storage.chunk.Merging;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;

@@ -10,7 +10,8 @@ final class DecodedLabels implements ReplicaFilter.SeriesLabels {
         current = series;
     }
 
-    Labels current() {
+    @Override
+    public Labels decoded() {
         return current;
     }
 
@@ -22,5 +23,11 @@ final class DecodedLabels implements ReplicaFilter.SeriesLabels {
     @Override
     public void remove(String name) {
         current = current.toBuilder().set(name, "").build();
+    }
+
+    @Override
+    public void shorten(String name, int characters) {
+        String value = current.get(name);
+        current = current.with(name, value.substring(0, value.length() - characters));
     }
 }

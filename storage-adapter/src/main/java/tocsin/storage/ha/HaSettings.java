@@ -1,11 +1,15 @@
 package tocsin.storage.ha;
 
+import tocsin.labels.Labels;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// How the replicas of a Prometheus pair are recognised.
 ///
-/// @param replicaLabel the label that differs between replicas; empty turns deduplication off
+/// @param replicaLabel the label by which the user has declared senders to be replicas, whatever
+///   their targets; may be empty
 /// @param clusterLabels the labels that together identify a pair
 /// @param failoverTimeout how long the elected replica may be silent, or behind its twin. Raising
 ///   it lengthens the gap in the data at a failover. Below the time between a replica's requests,
@@ -15,5 +19,29 @@ public record HaSettings(
     /// Copies the labels.
     public HaSettings {
         clusterLabels = List.copyOf(clusterLabels);
+    }
+
+    /// The labels that mark replicas without a flag. A label that identifies a pair is not one.
+    public DefaultReplicaLabels defaultLabels() {
+        return DefaultReplicaLabels.except(clusterLabels);
+    }
+
+    /// The label that names the replica which has sent a series, or the empty string.
+    public String replicaLabelOf(Labels series) {
+        return replicaLabelOf(defaultLabels(), series::get);
+    }
+
+    String replicaLabelOf(DefaultReplicaLabels defaults, UnaryOperator<String> labelValue) {
+        if (!replicaLabel.isEmpty() && !labelValue.apply(replicaLabel).isEmpty()) {
+            return replicaLabel;
+        }
+        return defaults.firstIn(labelValue);
+    }
+
+    /// The labels under which a replica's series is stored.
+    public Labels stored(Labels series) {
+        return series.has(replicaLabel)
+                ? series.without(List.of(replicaLabel))
+                : defaultLabels().removeFrom(series);
     }
 }

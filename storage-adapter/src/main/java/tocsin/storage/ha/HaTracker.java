@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.cluster.PeerChannel;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
@@ -14,6 +15,7 @@ import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.rules.SampleSink;
+import tocsin.storage.ha.ReplicaTargets.Scrape;
 import tocsin.storage.head.RefusedSeriesException;
 
 import java.util.ArrayList;
@@ -21,8 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -33,10 +37,12 @@ import java.util.function.UnaryOperator;
 /// samples to the same series and so doubles nothing. For the same reason, a series is stored
 /// whenever its sender is in doubt. [SenderDirectory] finds the sender, and [Elections] has the
 /// rules of failover.
+///
+/// Senders with the label of `--ha-tracker.replica-label` are *declared* replicas. Those with one
+/// of the [DefaultReplicaLabels] may be agents with targets of their own, so a standby's sample is
+/// dropped only if [ReplicaTargets] finds it redundant.
 public final class HaTracker {
     private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
-    private static final List<String> COMMON_REPLICA_LABELS =
-            List.of("prometheus_replica", "__replica__");
     private static final int MAX_LABEL_CHARACTERS = 1024;
 
     /// How many of a request's first senders each later one is compared with.
@@ -50,6 +56,25 @@ public final class HaTracker {
     private final AtomicBoolean warned = new AtomicBoolean();
     private final StandbyStaleMarkers staleMarkers;
     private final Counter dropped;
+    private final DefaultReplicaLabels defaults;
+    private final Peers peers;
+    private final ReplicaTargets targets;
+    private final TargetExchange exchange;
+
+    /// Whether an election shows that the cluster has used the default labels before.
+    private volatile boolean usedDefaults;
+
+    /// The other members.
+    ///
+    /// @param channel reaches those that know the [DefaultReplicaLabels]; empty if clustering is
+    ///   off
+    /// @param areMet whether this member has stopped waiting for them
+    /// @param areCapable whether no live one is known to run a release without these labels
+    public record Peers(
+            Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier areCapable) {
+        /// For a member that is alone.
+        public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
+    }
 
     /// Opens the replicated map. Call this on `loop`.
     ///
@@ -58,12 +83,17 @@ public final class HaTracker {
     public HaTracker(
             HaSettings settings,
             Replication replication,
+            Peers peers,
             EventLoop loop,
             Consumer<List<SampleSink.Sample>> store,
             PrometheusRegistry registry) {
         staleMarkers = new StandbyStaleMarkers(settings.failoverTimeout().multipliedBy(3));
         this.settings = settings;
         this.loop = loop;
+        this.peers = peers;
+        defaults = settings.defaultLabels();
+        targets = new ReplicaTargets(settings.failoverTimeout(), loop::monotonicNanos, registry);
+        exchange = new TargetExchange(targets, peers.channel(), loop, settings.failoverTimeout());
         ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
         elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
         directory = new SenderDirectory(loop::monotonicNanos, registry);
@@ -74,19 +104,34 @@ public final class HaTracker {
                                 "Series entries of write requests dropped because their replica is"
                                         + " not elected.")
                         .register(registry);
-        shared.forEach(elections::learn);
+        shared.forEach(this::learn);
         shared.watch((pair, before, after) -> {
             if (after.isEmpty()) {
                 elections.forget(pair);
                 standbys.remove(pair);
                 return;
             }
-            elections.learn(pair, after.get());
+            learn(pair, after.get());
             String replica = after.get().replica();
             if (before.isPresent() && !before.get().replica().equals(replica)) {
                 store.accept(staleMarkers.of(pair, replica, loop.monotonicNanos()));
             }
         });
+    }
+
+    private void learn(String pair, Election election) {
+        elections.learn(pair, election);
+        if (settings.replicaLabel().isEmpty()) {
+            usedDefaults = true;
+            exchange.start();
+        }
+    }
+
+    /// Whether the [DefaultReplicaLabels] are in effect. A member of an earlier release stores and
+    /// reads series with these labels, and would count them once more without. So they are kept
+    /// while such a member is live, or may be among the peers that have not been met.
+    public boolean usesDefaultLabels() {
+        return (usedDefaults || peers.areMet().getAsBoolean()) && peers.areCapable().getAsBoolean();
     }
 
     /// Returns the filter for one request whose samples all count as current.
@@ -106,9 +151,7 @@ public final class HaTracker {
     }
 
     private ReplicaFilter filter(long assumedTimestamp, Optional<Scope> sender) {
-        return settings.replicaLabel().isEmpty()
-                ? new UnconfiguredFilter()
-                : new ElectingFilter(assumedTimestamp, sender.map(Scope::label).orElse(null));
+        return new ElectingFilter(assumedTimestamp, sender.map(Scope::label).orElse(null));
     }
 
     private void warnOfThirdReplica(String pair, String elected, String standby) {
@@ -137,13 +180,17 @@ public final class HaTracker {
         /// The pair to which dropped samples are attributed.
         final String pair;
 
+        /// Whether the flag names the sender's replica label.
+        final boolean declared;
+
         boolean sawUp;
         private long decidedFor;
         private boolean stored;
 
-        Decision(Sender sender, List<Sender> origins, long timestamp)
+        Decision(Sender sender, boolean declared, List<Sender> origins, long timestamp)
                 throws RefusedSeriesException {
             this.sender = sender;
+            this.declared = declared;
             this.origins = origins;
             pair = origins.stream().map(Sender::pair).sorted().findFirst().orElse(sender.pair());
             decide(timestamp);
@@ -169,7 +216,7 @@ public final class HaTracker {
             stored =
                     elections.offer(sender, timestamp)
                             || anyWouldStore(directory.possibleOrigins(sender), timestamp);
-            if (!stored) {
+            if (!stored && declared) {
                 warnOfThirdReplica(pair, elections.elected(pair), sender.replica());
             }
         }
@@ -179,16 +226,33 @@ public final class HaTracker {
         }
     }
 
+    /// The part of a [Scrape] that the labels of `up` give.
+    private record Target(String pair, String replica, long address, long labels) {
+        Scrape at(long timestamp, boolean ended) {
+            return new Scrape(pair, replica, address, labels, timestamp, ended);
+        }
+    }
+
     /// Finds the sender of each series in a request, and applies its pair's election.
     private final class ElectingFilter implements ReplicaFilter {
         private final long assumedTimestamp;
         private final Map<List<String>, Decision> decisions = new HashMap<>();
         private final List<Sender> senders = new ArrayList<>();
+        private final long receivedMillis = loop.now().toEpochMilli();
 
         /// The decision for the current series; null if it has no replica label.
         private @Nullable Decision current;
 
         private boolean declined;
+
+        /// The target of the current series, if it is the `up` of an undeclared replica.
+        private @Nullable Target up;
+
+        /// The timestamp up to which the current series may be dropped, if it is a standby's.
+        private OptionalLong coveredUntil = OptionalLong.empty();
+
+        /// [#usesDefaultLabels], as of the first series that has such a label.
+        private @Nullable Boolean usesDefaults;
 
         /// The label of the sender's scope; null if it has none.
         private final @Nullable String teamLabel;
@@ -198,56 +262,138 @@ public final class HaTracker {
             this.teamLabel = teamLabel;
         }
 
-        private Sender sender(UnaryOperator<String> labelValue) {
-            return Sender.of(
-                    settings, teamLabel == null ? "" : labelValue.apply(teamLabel), labelValue);
+        private Sender sender(String label, UnaryOperator<String> labelValue) {
+            String team = teamLabel == null ? "" : labelValue.apply(teamLabel);
+            return Sender.of(settings, label, team, labelValue);
         }
 
         @Override
         public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
             current = null;
-            String replica = labels.value(settings.replicaLabel());
-            if (replica.isEmpty()) {
+            up = null;
+            String label = settings.replicaLabelOf(defaults, labels::value);
+            if (label.isEmpty()) {
                 return true;
             }
-            Decision decision = decision(labels, replica);
+            boolean declared = label.equals(settings.replicaLabel());
+            if (!declared && !usesDefaults()) {
+                // With its targets known, a standby is dropped from the moment the labels go.
+                if (isUp(labels)) {
+                    Sender sender = sender(label, labels::value);
+                    up = isTooLong(sender) ? null : target(sender.pair(), sender, labels);
+                }
+                return true;
+            }
+            Decision decision;
+            try {
+                decision = decision(labels, label, declared);
+            } catch (RefusedSeriesException e) {
+                if (declared) {
+                    throw e;
+                }
+                // The user has not asked for elections, so their limits must not cost samples.
+                defaults.removeFrom(labels);
+                return true;
+            }
             current = decision;
-            declined = !decision.isStored();
+            if (!declared && isUp(labels)) {
+                up = target(decision.pair, decision.sender, labels);
+            }
+            coveredUntil = OptionalLong.empty();
+            declined = isRedundant(decision, labels, assumedTimestamp);
             if (declined) {
                 dropped.inc();
             } else {
-                labels.remove(settings.replicaLabel());
+                removeReplica(decision, labels);
             }
             return !declined;
         }
 
-        private Decision decision(SeriesLabels labels, String replica)
+        private boolean usesDefaults() {
+            if (usesDefaults == null) {
+                usesDefaults = usesDefaultLabels();
+                exchange.start();
+            }
+            return usesDefaults;
+        }
+
+        private Target target(String pair, Sender sender, SeriesLabels labels) {
+            long hash = ReplicaTargets.hash(defaults.removeFrom(labels.decoded()).toString());
+            return new Target(pair, sender.replica(), address(labels), hash);
+        }
+
+        private static boolean isTooLong(Sender sender) {
+            return sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS;
+        }
+
+        private static boolean isUp(SeriesLabels labels) {
+            return labels.value(Labels.METRIC_NAME).equals("up");
+        }
+
+        private static long address(SeriesLabels labels) {
+            return ReplicaTargets.hash(labels.value("job") + '\0' + labels.value("instance"));
+        }
+
+        private void removeReplica(Decision decision, SeriesLabels labels) {
+            if (decision.declared) {
+                labels.remove(settings.replicaLabel());
+            } else {
+                defaults.removeFrom(labels);
+            }
+        }
+
+        private boolean isRedundant(Decision decision, SeriesLabels labels, long timestamp) {
+            if (decision.isStored()) {
+                return false;
+            }
+            if (decision.declared) {
+                return true;
+            }
+            if (coveredUntil.isEmpty()) {
+                coveredUntil = OptionalLong.of(coveredUntil(decision, labels));
+            }
+            long until = coveredUntil.getAsLong();
+            return until != ReplicaTargets.NEVER && atMostNow(timestamp) <= until;
+        }
+
+        private long coveredUntil(Decision decision, SeriesLabels labels) {
+            String standby = decision.sender.replica();
+            String elected = elections.elected(decision.pair);
+            return labels.value("instance").isEmpty() && up == null
+                    ? targets.allCoveredUntil(decision.pair, standby, elected)
+                    : targets.coveredUntil(decision.pair, standby, elected, address(labels));
+        }
+
+        private long atMostNow(long timestamp) {
+            return Math.min(timestamp, receivedMillis);
+        }
+
+        private Decision decision(SeriesLabels labels, String label, boolean declared)
                 throws RefusedSeriesException {
             var key = new ArrayList<String>();
-            key.add(replica);
+            key.add(label);
+            key.add(labels.value(label));
             if (teamLabel != null) {
                 key.add(labels.value(teamLabel));
             }
             settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
             Decision decision = decisions.get(key);
-            boolean firstUp =
-                    (decision == null || !decision.sawUp)
-                            && labels.value(Labels.METRIC_NAME).equals("up");
+            boolean firstUp = (decision == null || !decision.sawUp) && isUp(labels);
             if (decision == null || firstUp) {
-                Sender sender = decision == null ? observe(labels) : decision.sender;
+                Sender sender = decision == null ? observe(label, labels) : decision.sender;
                 if (firstUp) {
                     directory.observeUp(sender);
                 }
-                decision = new Decision(sender, origins(sender), assumedTimestamp);
+                decision = new Decision(sender, declared, origins(sender), assumedTimestamp);
                 decision.sawUp = firstUp;
                 decisions.put(key, decision);
             }
             return decision;
         }
 
-        private Sender observe(SeriesLabels labels) throws RefusedSeriesException {
-            Sender sender = sender(labels::value);
-            if (sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS) {
+        private Sender observe(String label, SeriesLabels labels) throws RefusedSeriesException {
+            Sender sender = sender(label, labels::value);
+            if (isTooLong(sender)) {
                 throw new RefusedSeriesException(
                         Reason.SERIES_LIMIT,
                         "the HA cluster and replica labels exceed "
@@ -272,6 +418,7 @@ public final class HaTracker {
         @Override
         public boolean reconsider(SeriesLabels labels, long timestamp)
                 throws RefusedSeriesException {
+            observeScrape(timestamp, false);
             Decision decision = current;
             if (decision == null) {
                 return false;
@@ -280,50 +427,49 @@ public final class HaTracker {
             if (!declined) {
                 return false;
             }
-            if (!decision.isStored()) {
+            if (isRedundant(decision, labels, timestamp)) {
                 elections.countDropped(decision.pair);
                 return false;
             }
             declined = false;
-            labels.remove(settings.replicaLabel());
+            removeReplica(decision, labels);
             return true;
+        }
+
+        private void observeScrape(long timestamp, boolean ended) {
+            if (up != null) {
+                targets.observe(up.at(atMostNow(timestamp), ended));
+                coveredUntil = OptionalLong.empty();
+            }
+        }
+
+        @Override
+        public void sawStaleMarker(long timestamp) {
+            observeScrape(timestamp, true);
+        }
+
+        @Override
+        public boolean hasOtherWriter() {
+            Decision decision = current;
+            if (decision == null || decision.declared) {
+                return false;
+            }
+            String replica = decision.sender.replica();
+            return !elections.elected(decision.pair).equals(replica)
+                    || directory.hasOtherReplica(decision.sender)
+                    || targets.hasOtherReplica(decision.pair, replica);
         }
 
         @Override
         public void declinedStaleMarker(Labels series, long timestamp) {
-            Sender sender = sender(series::get);
-            Labels stored = series.toBuilder().set(settings.replicaLabel(), "").build();
+            Sender sender = sender(settings.replicaLabelOf(series), series::get);
+            Labels stored = settings.stored(series);
             List<Sender> origins = origins(sender);
             // With several possible senders, one pair's failover could end another pair's series.
             if (origins.size() <= 1) {
                 String pair = origins.isEmpty() ? sender.pair() : origins.getFirst().pair();
                 staleMarkers.add(pair, sender.replica(), stored, timestamp, loop.monotonicNanos());
             }
-        }
-    }
-
-    /// Stores everything, and warns once of a pair. External labels are on every series, so one is
-    /// enough to check.
-    private final class UnconfiguredFilter implements ReplicaFilter {
-        private boolean checked;
-
-        @Override
-        public boolean accept(SeriesLabels labels) {
-            if (!checked) {
-                checked = true;
-                for (String name : COMMON_REPLICA_LABELS) {
-                    if (!labels.value(name).isEmpty() && !warned.getAndSet(true)) {
-                        LOG.atWarn()
-                                .addKeyValue("label", name)
-                                .log(
-                                        "Samples have a replica label, so an HA pair will be"
-                                            + " counted twice. Set --ha-tracker.replica-label={} to"
-                                            + " deduplicate it",
-                                        name);
-                    }
-                }
-            }
-            return true;
         }
     }
 }

@@ -17,6 +17,12 @@ public interface ReplicaFilter {
 
         /// Removes a label that is present.
         void remove(String name);
+
+        /// Removes ASCII characters from the end of a label's value.
+        void shorten(String name, int characters);
+
+        /// All the labels.
+        Labels decoded();
     }
 
     /// Removes the replica label, and returns false if the series comes from a replica that is not
@@ -34,6 +40,15 @@ public interface ReplicaFilter {
         return false;
     }
 
+    /// Reports that the sample which was last passed to [#reconsider] is a stale marker.
+    default void sawStaleMarker(long timestamp) {}
+
+    /// Whether another replica may write the current series too. A sample that is out of order is
+    /// then no fault of its sender.
+    default boolean hasOtherWriter() {
+        return false;
+    }
+
     /// Reports a stale marker of the series that [#accept] has just declined.
     default void declinedStaleMarker(Labels series, long timestamp) {}
 
@@ -41,7 +56,7 @@ public interface ReplicaFilter {
     /// elected.
     default Optional<Labels> apply(Labels series) throws RefusedSeriesException {
         var labels = new DecodedLabels(series);
-        return accept(labels) ? Optional.of(labels.current()) : Optional.empty();
+        return accept(labels) ? Optional.of(labels.decoded()) : Optional.empty();
     }
 
     /// Combines [#apply(Labels)] and [#reconsider] for a series with one sample.
@@ -49,6 +64,6 @@ public interface ReplicaFilter {
         var labels = new DecodedLabels(series);
         boolean accepted = accept(labels);
         boolean reconsidered = reconsider(labels, timestamp);
-        return accepted || reconsidered ? Optional.of(labels.current()) : Optional.empty();
+        return accepted || reconsidered ? Optional.of(labels.decoded()) : Optional.empty();
     }
 }

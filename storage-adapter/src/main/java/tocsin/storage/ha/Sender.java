@@ -16,13 +16,30 @@ record Sender(String pair, String replica, String team) {
     /// labels, and the pods of each shard but the first end in `-shard-<shard>-<ordinal>`.
     private static final Pattern SHARD_SUFFIX = Pattern.compile("-shard-(\\d+)-\\d+$");
 
-    static Sender of(HaSettings settings, String team, UnaryOperator<String> labelValue) {
-        String replica = labelValue.apply(settings.replicaLabel());
+    private static final Pattern SHARD_NAME = Pattern.compile("(-shard-\\d+)(-\\d+)?$");
+
+    /// @param label the label that names the replica
+    static Sender of(
+            HaSettings settings, String label, String team, UnaryOperator<String> labelValue) {
+        String replica = labelValue.apply(label);
         var pair = new LabelsBuilder();
+        if (!settings.replicaLabel().isEmpty() && !label.equals(settings.replicaLabel())) {
+            // A declared standby must not be dropped in favour of an undeclared sender.
+            pair.set("__label__", label);
+        }
         pair.set("__shard__", shard(replica));
         pair.set("__team__", team);
         settings.clusterLabels().forEach(name -> pair.set(name, labelValue.apply(name)));
         return new Sender(pair.build().toString(), replica, team);
+    }
+
+    /// The length of the part of a replica's name that names its shard; 0 if there is none.
+    static int shardEnd(String replica) {
+        if (!replica.contains("-shard-")) {
+            return 0;
+        }
+        var shard = SHARD_NAME.matcher(replica);
+        return shard.find() ? shard.end(1) : 0;
     }
 
     /// The same for all senders that may be one process.

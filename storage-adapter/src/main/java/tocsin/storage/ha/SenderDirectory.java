@@ -122,6 +122,16 @@ final class SenderDirectory {
         }
     }
 
+    /// Whether another replica of a sender's pair has written to this member.
+    boolean hasOtherReplica(Sender sender) {
+        lock.lock();
+        try {
+            return replicas(sender) > 1;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean isScraped(Sender sender) {
         Entry entry = entries.get(sender);
         return entry != null

@@ -2,10 +2,10 @@ package tocsin.storage.head;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.promql.internal.Merging;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
-import tocsin.storage.chunk.Merging;
 import tocsin.storage.chunk.OpenXor;
 import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.CorruptDataException;

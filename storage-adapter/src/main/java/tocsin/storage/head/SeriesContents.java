@@ -3,13 +3,13 @@ package tocsin.storage.head;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.promql.internal.Merging;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.IntHistogram;
-import tocsin.storage.chunk.Merging;
 import tocsin.storage.chunk.OpenChunk;
 import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.CorruptDataException;

@@ -172,13 +172,19 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         seal();
     }
 
+    @Override
+    public void shorten(String name, int characters) {
+        spans[4 * indexOf(name.getBytes(StandardCharsets.UTF_8)) + 3] -= characters;
+        seal();
+    }
+
     private int indexOfMetricName() {
         return indexOf(NAME);
     }
 
     private int indexOf(byte[] name) {
         for (int i = 0; i < count; i++) {
-            if (compareTo(name, i) == 0) {
+            if (spans[4 * i + 1] == name.length && compareTo(name, i) == 0) {
                 return i;
             }
         }
@@ -265,7 +271,8 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     }
 
     /// The labels for a report, even if they are invalid. Long text is truncated.
-    Labels decoded() {
+    @Override
+    public Labels decoded() {
         var pairs = new String[2 * count];
         for (int i = 0; i < pairs.length; i++) {
             pairs[i] = lenient(spans[2 * i], spans[2 * i + 1]);

@@ -101,6 +101,9 @@ final class RequestAppender {
         if (!reconsider(labels, timestamp)) {
             return;
         }
+        if (StaleMarker.is(value)) {
+            replicas.sawStaleMarker(timestamp);
+        }
         if (standby) {
             samples++;
             keepIfStale(labels, timestamp, value);
@@ -115,7 +118,7 @@ final class RequestAppender {
                 batch.add(start, 0.0);
             }
             Verdict verdict = batch.add(timestamp, value);
-            if (verdict.isStored()) {
+            if (countsAsWritten(verdict)) {
                 samples++;
             } else {
                 refuse(verdict, labels);
@@ -148,7 +151,7 @@ final class RequestAppender {
                 add(histogram.zeroAtStart());
             }
             Verdict verdict = add(histogram);
-            if (verdict.isStored()) {
+            if (countsAsWritten(verdict)) {
                 histograms++;
             } else {
                 refuse(verdict, labels);
@@ -222,6 +225,13 @@ final class RequestAppender {
             return true;
         }
         return false;
+    }
+
+    private boolean countsAsWritten(Verdict verdict) {
+        if (verdict == Verdict.OUT_OF_ORDER || verdict == Verdict.DUPLICATE) {
+            return replicas.hasOtherWriter();
+        }
+        return verdict.isStored();
     }
 
     private void refuse(Verdict verdict, RawLabels labels) {

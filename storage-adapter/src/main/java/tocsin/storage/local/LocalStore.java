@@ -18,6 +18,7 @@ import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.block.BlockFormat;
 import tocsin.storage.block.BlockMeta;
+import tocsin.storage.ha.DefaultReplicaLabels;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Bounds;
 import tocsin.storage.head.Deletion;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// The embedded time series store. Rules use it as a source and a sink, and remote write uses
@@ -63,6 +65,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     private final Compactor compactor;
 
     private final StoreReplica replica;
+    private volatile ReplicaJoin.Rule replicas = ReplicaJoin.Rule.NONE;
 
     private LocalStore(
             Logs logs, Head head, Blocks blocks, Compactor compactor, StoreReplica replica) {
@@ -235,7 +238,17 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new StoreSelector(head, blocks, matchers);
+        var stored = new StoreSelector(head, blocks, matchers);
+        ReplicaJoin.Rule rule = replicas;
+        return rule.appliesTo(matchers) ? new ReplicaJoin(stored, rule) : stored;
+    }
+
+    /// Makes selectors that are prepared from now on read the series of replicas as one series,
+    /// without these labels.
+    ///
+    /// @param isInEffect whether ingestion removes the labels
+    public void joinReplicas(DefaultReplicaLabels labels, BooleanSupplier isInEffect) {
+        replicas = new ReplicaJoin.Rule(labels, isInEffect);
     }
 
     @Override

@@ -3,13 +3,13 @@ package tocsin.storage.local;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.promql.internal.Merging;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.block.BlockSeries;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
-import tocsin.storage.chunk.Merging;
 import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.MemSeries;

@@ -2,13 +2,13 @@ package tocsin.storage.read;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.internal.Merging;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
-import tocsin.storage.chunk.Merging;
 
 import java.nio.channels.Selector;
 import java.util.List;

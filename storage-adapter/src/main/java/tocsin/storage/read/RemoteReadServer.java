@@ -12,6 +12,7 @@ import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
+import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoOut;
@@ -248,12 +249,9 @@ public final class RemoteReadServer {
 
     private void addFrames(Query query, int index, Series series, OutputStream into)
             throws IOException {
-        if (!(series instanceof ChunkedSeries chunked)) {
-            throw new IOException("series " + series.labels() + " cannot be read as chunks");
-        }
         var waiting = new ArrayList<Chunk>();
         long bytes = 0;
-        for (Chunk chunk : chunked.chunks(query.from() - 1, query.to())) {
+        for (Chunk chunk : chunks(series, query.from() - 1, query.to())) {
             waiting.add(chunk);
             bytes += chunk.size();
             if (bytes > limits.frameBytes()) {
@@ -265,6 +263,21 @@ public final class RemoteReadServer {
         if (!waiting.isEmpty()) {
             frame(index, series.labels(), waiting, into);
         }
+    }
+
+    /// A series that joins several stored ones has no chunks of its own.
+    private static List<Chunk> chunks(Series series, long fromExclusive, long toInclusive)
+            throws IOException {
+        if (series instanceof ChunkedSeries chunked) {
+            return chunked.chunks(fromExclusive, toInclusive);
+        }
+        var samples = new SampleBuffer();
+        try {
+            series.read(fromExclusive, toInclusive, samples);
+        } catch (SourceException e) {
+            throw new IOException(String.valueOf(e.getMessage()), e);
+        }
+        return Recode.chunks(samples);
     }
 
     private void frame(int index, Labels labels, List<Chunk> chunks, OutputStream into)

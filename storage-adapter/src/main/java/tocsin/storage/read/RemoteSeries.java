@@ -1,9 +1,9 @@
 package tocsin.storage.read;
 
 import tocsin.labels.Labels;
+import tocsin.promql.internal.Merging;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
-import tocsin.storage.chunk.Merging;
 
 import java.util.Arrays;
 

@@ -32,7 +32,8 @@ final class HaSampleLossTest {
     private final HaTracker b = start("b", new PrometheusRegistry());
 
     private HaTracker start(String member, PrometheusRegistry metrics) {
-        return new HaTracker(SETTINGS, network.start(member), loop, _ -> {}, metrics);
+        return new HaTracker(
+                SETTINGS, network.start(member), HaTracker.Peers.NONE, loop, _ -> {}, metrics);
     }
 
     /// Sends one request of series written as `name@cluster`, and returns those that are stored.

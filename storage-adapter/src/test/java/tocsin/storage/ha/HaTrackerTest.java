@@ -48,7 +48,12 @@ final class HaTrackerTest {
 
     private HaTracker start(String member) {
         return new HaTracker(
-                SETTINGS, network.start(member), loop, stored::addAll, new PrometheusRegistry());
+                SETTINGS,
+                network.start(member),
+                HaTracker.Peers.NONE,
+                loop,
+                stored::addAll,
+                new PrometheusRegistry());
     }
 
     private static boolean accepts(HaTracker member, String cluster, String replica)

@@ -31,8 +31,9 @@ final class ReplicationFlags {
             names = "--ha-tracker.replica-label",
             paramLabel = "LABEL",
             description =
-                    "Label that tells the replicas of a Prometheus HA pair apart. Samples of"
-                            + " one replica are stored, without this label.")
+                    "Label that tells the replicas of a Prometheus HA pair apart, besides"
+                            + " prometheus_replica and __replica__. Samples of one replica are"
+                            + " stored, without this label.")
     String replicaLabel = "";
 
     @Option(
@@ -54,11 +55,6 @@ final class ReplicationFlags {
         if (catchUpRate < 0) {
             throw new IllegalArgumentException(
                     "--storage.samples.catch-up-rate must not be negative");
-        }
-        if (replicaLabel.isEmpty()
-                && !(clusterLabels.isEmpty() && failoverTimeout.equals(DEFAULT_FAILOVER_TIMEOUT))) {
-            throw new IllegalArgumentException(
-                    "the other --ha-tracker flags need --ha-tracker.replica-label");
         }
         List<String> pairLabels =
                 clusterLabels.isEmpty() ? List.of("cluster", "prometheus") : clusterLabels;

@@ -56,6 +56,10 @@ public final class MeshPart {
     /// The capability of members that take the trace context of alerts while their tracing is on.
     public static final String TRACE_CONTEXT = "trace-context";
 
+    /// The capability of members that need no settings for a source's replica and external labels.
+    /// That changes series and alerts, so it takes effect when all members have it.
+    public static final String SOURCE_DEFAULTS = "source-defaults";
+
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
@@ -76,6 +80,7 @@ public final class MeshPart {
     private final PeersLacking withoutGroupKeys;
     private final PeersLacking withoutLabelVariables;
     private final PeersLacking withoutRepairRounds;
+    private final PeersLacking withoutSourceDefaults;
     private volatile boolean settled;
     private volatile Duration waitedForPeers = Duration.ZERO;
 
@@ -103,6 +108,7 @@ public final class MeshPart {
         withoutGroupKeys = lacking(GROUP_KEYS);
         withoutLabelVariables = lacking(LABEL_VARIABLES);
         withoutRepairRounds = lacking(Mesh.REPAIR_ROUNDS);
+        withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
         settled = !expectsPeers();
     }
 
@@ -124,6 +130,7 @@ public final class MeshPart {
                                 Mesh.CONFLICT_REPLIES,
                                 Mesh.REPAIR_ROUNDS,
                                 HistoryReplication.CAPABILITY,
+                                SOURCE_DEFAULTS,
                                 FILE_DIFFERENCES,
                                 FAULT_REPORTS,
                                 TRACE_CONTEXT,
@@ -279,6 +286,11 @@ public final class MeshPart {
     /// Whether a live peer runs a release before 0.6.0, the first with rounds of repair.
     public boolean hasPeerBefore060() {
         return !withoutRepairRounds.among(peerNames()).isEmpty();
+    }
+
+    /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
+    public boolean peersHaveSourceDefaults() {
+        return withoutSourceDefaults.among(peerNames()).isEmpty();
     }
 
     /// Whether as many peers are live as `--cluster.peer` names.

@@ -60,18 +60,24 @@ public final class SampleIngestion implements SampleCoverage {
         MemberSettings.Ingestion settings = member.ingestion();
         PrometheusRegistry registry = environment.registry();
         store = part.store();
-        rejections =
-                new SampleRejections(store, settings.pairs().replicaLabel(), environment.clock());
+        rejections = new SampleRejections(store, settings.pairs(), environment.clock());
         EventLoop loop = environment.loop("ha-tracker", LOOP_LIMIT);
+        var peers =
+                new HaTracker.Peers(
+                        mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK),
+                        () -> settled,
+                        mesh::peersHaveSourceDefaults);
         pairs =
                 loop.ask(() ->
                                 new HaTracker(
                                         settings.pairs(),
                                         mesh.replication(),
+                                        peers,
                                         loop,
                                         markers -> part.io().execute(() -> store.append(markers)),
                                         registry))
                         .join();
+        store.joinReplicas(settings.pairs().defaultLabels(), pairs::usesDefaultLabels);
         var plain =
                 new RemoteWriteReceiver(
                                 store,

@@ -11,12 +11,12 @@ import tocsin.labels.Quoting;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.reason.Reason;
+import tocsin.storage.ha.HaSettings;
 import tocsin.storage.ingest.RejectionListener;
 
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -33,20 +33,20 @@ final class SampleRejections implements RejectionListener {
     private static final long LOOKBACK_MILLIS = Duration.ofMinutes(5).toMillis();
 
     private final SeriesSource store;
-    private final String replicaLabel;
+    private final HaSettings pairs;
     private final AtomicLong period = new AtomicLong();
     private final AtomicInteger lookups = new AtomicInteger();
     private volatile Consumer<Event> history = _ -> {};
     private final InstantSource clock;
     private final RejectionRecorder recorder;
 
-    SampleRejections(SeriesSource store, String replicaLabel, InstantSource clock) {
+    SampleRejections(SeriesSource store, HaSettings pairs, InstantSource clock) {
         this.clock = clock;
         this.recorder =
                 new RejectionRecorder(
                         event -> history.accept(event), clock::instant, Labels.METRIC_NAME);
         this.store = store;
-        this.replicaLabel = replicaLabel;
+        this.pairs = pairs;
     }
 
     /// Connects the history, which opens after ingestion.
@@ -76,7 +76,8 @@ final class SampleRejections implements RejectionListener {
         }
         lookups.incrementAndGet();
         Labels sent = series.get();
-        Labels stored = sent.without(Set.of(replicaLabel));
+        Labels stored = pairs.stored(sent);
+        String replicaLabel = pairs.replicaLabelOf(sent);
         if (!isStored(stored, now)) {
             recorder.add(
                     Reason.HA_STANDBY,

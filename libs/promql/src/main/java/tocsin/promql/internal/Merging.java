@@ -1,4 +1,4 @@
-package tocsin.storage.chunk;
+package tocsin.promql.internal;
 
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
