@@ -1,6 +1,8 @@
 package tocsin.rules;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.source.ConstantLabels;
 
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,20 @@ public interface Expression {
     /// @throws EvaluationException if the query fails
     default boolean hasData(long atMillis) throws EvaluationException {
         return answer(atMillis).samplesRead().orElse(1) > 0;
+    }
+
+    /// The labels that all targets of its storage have at this time. Blocks.
+    ///
+    /// @throws EvaluationException if the storage fails
+    default ConstantLabels constantLabels(long atMillis) throws EvaluationException {
+        return ConstantLabels.NONE;
+    }
+
+    /// Those of the constant labels that its alerts get. Blocks.
+    ///
+    /// @throws EvaluationException if the storage fails
+    default Labels inheritedLabels(long atMillis) throws EvaluationException {
+        return Labels.EMPTY;
     }
 
     /// The matchers of each selector. An empty list of matchers may read anything, and is the

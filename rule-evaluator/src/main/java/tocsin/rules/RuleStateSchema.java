@@ -87,6 +87,9 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
                 writeState(out, value.state());
                 writeInstant(out, value.lastSentAt());
                 out.writeLong(value.evaluatedAt().toEpochMilli());
+                if (!value.result().equals(value.labels())) {
+                    writeLabels(out, value.result());
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -103,13 +106,15 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
                 if (version != VERSION) {
                     throw new IllegalArgumentException("unknown rule state version " + version);
                 }
+                Labels labels = readLabels(in);
+                Labels annotations = readLabels(in);
+                double value = in.readDouble();
+                Optional<AlertState> state = readState(in);
+                Optional<Instant> lastSentAt = readInstant(in);
+                Instant evaluatedAt = instant(in);
+                Labels result = in.available() > 0 ? readLabels(in) : labels;
                 return new RuleAlert(
-                        readLabels(in),
-                        readLabels(in),
-                        in.readDouble(),
-                        readState(in),
-                        readInstant(in),
-                        Instant.ofEpochMilli(in.readLong()));
+                        labels, result, annotations, value, state, lastSentAt, evaluatedAt);
             } catch (IOException e) {
                 throw new IllegalArgumentException(
                         "rule state of " + bytes.length + " bytes is truncated", e);

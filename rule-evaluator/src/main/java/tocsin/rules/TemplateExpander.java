@@ -22,9 +22,11 @@ public interface TemplateExpander {
     ///
     /// @param rule the rule's name
     /// @param labels the sample's labels, before the rule's own are added
+    /// @param serverLabels the external labels that the samples' server seems to have
     record Data(
             String rule,
             Labels labels,
+            Labels serverLabels,
             double value,
             @Nullable FloatHistogram histogram,
             long atMillis) {}

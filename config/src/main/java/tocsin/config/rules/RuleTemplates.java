@@ -108,6 +108,7 @@ public final class RuleTemplates implements TemplateExpander {
                                         data.labels().has(label) && group.sourceTenants().isEmpty()
                                                 ? data.labels()
                                                 : data.labels().with(label, teams.getFirst()),
+                                        data.serverLabels(),
                                         data.value(),
                                         data.histogram(),
                                         data.atMillis()))
@@ -195,9 +196,11 @@ public final class RuleTemplates implements TemplateExpander {
     }
 
     private Value value(String text, Data data) {
+        var external = data.serverLabels().toBuilder();
+        externalLabels.get().forEachLabel(external::set);
         Value[] fields = {
             map(data.labels()),
-            map(externalLabels.get()),
+            map(external.build()),
             Value.of(externalUrl),
             number(data.value(), data.histogram())
         };

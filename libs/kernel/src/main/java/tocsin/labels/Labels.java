@@ -155,6 +155,20 @@ public final class Labels implements Comparable<Labels> {
         return filter(name -> !names.contains(name));
     }
 
+    /// The labels that the others lack, or have with another value.
+    public Labels minus(Labels others) {
+        return others.isEmpty() ? this : filter(name -> !isSameIn(others, name));
+    }
+
+    /// The labels that the others have with the same value.
+    public Labels sharedWith(Labels others) {
+        return filter(name -> isSameIn(others, name));
+    }
+
+    private boolean isSameIn(Labels others, String name) {
+        return others.has(name) && others.get(name).equals(get(name));
+    }
+
     /// Only the labels whose name passes.
     public Labels filter(Predicate<String> keep) {
         String[] kept = new String[pairs.length];

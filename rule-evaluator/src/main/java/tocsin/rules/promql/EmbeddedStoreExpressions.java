@@ -7,6 +7,7 @@ import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.internal.DamageAwareSelector;
 import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -235,6 +236,16 @@ public final class EmbeddedStoreExpressions implements Expressions, SourceDirect
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
             return query.evaluate(atMillis);
+        }
+
+        @Override
+        public ConstantLabels constantLabels(long atMillis) throws EvaluationException {
+            return query.constantLabels(atMillis);
+        }
+
+        @Override
+        public Labels inheritedLabels(long atMillis) throws EvaluationException {
+            return query.inheritedLabels(atMillis);
         }
 
         @Override

@@ -11,6 +11,7 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.eval.Sharing;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -135,6 +136,24 @@ public final class PromqlExpressions implements Expressions {
         @Override
         public Answer answer(long atMillis) throws EvaluationException {
             return answerWith(atMillis, Engine.Wishes.none());
+        }
+
+        @Override
+        public ConstantLabels constantLabels(long atMillis) throws EvaluationException {
+            try {
+                return alone.engine().constantLabels(atMillis);
+            } catch (SourceException e) {
+                throw new EvaluationException(String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        @Override
+        public Labels inheritedLabels(long atMillis) throws EvaluationException {
+            try {
+                return InheritedLabels.of(alone, atMillis);
+            } catch (SourceException e) {
+                throw new EvaluationException(String.valueOf(e.getMessage()), e);
+            }
         }
 
         Compiled unshared() {

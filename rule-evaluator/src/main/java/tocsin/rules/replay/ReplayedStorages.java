@@ -6,13 +6,15 @@ import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.internal.AttributedSeries;
+import tocsin.promql.internal.ConstantLabelFinder;
+import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.RecordedMetrics;
 import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.internal.group.UnlabelledSink;
 import tocsin.rules.memory.MemorySeries;
@@ -20,7 +22,6 @@ import tocsin.rules.memory.Overlay;
 import tocsin.rules.replay.internal.RemoteSource;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,15 +46,19 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
         parts.groups().stream()
                 .collect(Collectors.groupingBy(historyOf))
                 .forEach((history, groups) ->
-                        storages.put(history, open(parts, history, names(groups), endMillis)));
+                        storages.put(history, open(parts, history, groups, endMillis)));
         fallback =
                 storages.computeIfAbsent(
-                        parts.history(),
-                        history -> open(parts, history, names(List.of()), endMillis));
+                        parts.history(), history -> open(parts, history, List.of(), endMillis));
     }
 
     private static Storage open(
-            RuleReplay.Parts parts, SeriesSource history, Set<String> names, long endMillis) {
+            RuleReplay.Parts parts,
+            SeriesSource history,
+            List<RuleGroupSpec> groups,
+            long endMillis) {
+        Map<String, List<String>> recorded = RecordedMetrics.of(groups);
+        Set<String> names = recorded.keySet();
         Engine.Limits limits = parts.limits();
         var written = new MemorySeries();
         SeriesSource stored =
@@ -68,6 +73,12 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
                         parts.options(),
                         limits,
                         new EngineMetrics(new PrometheusRegistry()));
+        if (isEmbeddedStore(history)) {
+            var settings =
+                    new ConstantLabelFinder.Settings(
+                            true, parts.settings().externalLabels(), recorded);
+            engine = engine.ignoring(new ConstantLabelFinder(history, () -> settings));
+        }
         return new Storage(
                 new WindowedExpressions(engine, history, names, endMillis, limits.plans()),
                 new BoundedResults(written, limits.evaluations().budget().pool(MemoryUse.SERIES)),
@@ -78,16 +89,9 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
                                 parts.settings().externalLabels()));
     }
 
-    private static Set<String> names(List<RuleGroupSpec> groups) {
-        var names = new HashSet<>(Set.of("ALERTS", "ALERTS_FOR_STATE"));
-        for (RuleGroupSpec group : groups) {
-            for (RuleSpec rule : group.rules()) {
-                if (rule instanceof RuleSpec.Recording) {
-                    names.add(rule.name());
-                }
-            }
-        }
-        return names;
+    private static boolean isEmbeddedStore(SeriesSource history) {
+        return (history instanceof AttributedSeries attributed ? attributed.all() : history)
+                instanceof WithoutOwnSeries;
     }
 
     private Storage of(RuleGroupSpec group) {

@@ -8,6 +8,7 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
@@ -212,6 +213,16 @@ public final class WindowedExpressions implements Expressions {
             return place(atMillis) >= 0 || plain.hasData(atMillis);
         }
 
+        @Override
+        public ConstantLabels constantLabels(long atMillis) throws EvaluationException {
+            return plain.constantLabels(atMillis);
+        }
+
+        @Override
+        public Labels inheritedLabels(long atMillis) throws EvaluationException {
+            return plain.inheritedLabels(atMillis);
+        }
+
         private int place(long atMillis) {
             if (window.isEmpty() || atMillis < from || (atMillis - from) % step != 0) {
                 return -1;
@@ -220,9 +231,15 @@ public final class WindowedExpressions implements Expressions {
             return place < window.size() ? (int) place : -1;
         }
 
-        private void fill(long atMillis, long distance) {
+        private void fill(long atMillis, long distance) throws EvaluationException {
             long most = Math.max(1, (endMillis - atMillis) / distance + 1);
             int count = (int) Math.min(steps, most);
+            // A range query has one set of constant labels.
+            Labels constant = constantLabels(atMillis).all();
+            while (count > 1
+                    && !constantLabels(atMillis + (count - 1) * distance).all().equals(constant)) {
+                count /= 2;
+            }
             window = List.of();
             memory.close();
             if (count < 2) {

@@ -1,11 +1,11 @@
 package tocsin.storage.ha;
 
 import tocsin.labels.Labels;
+import tocsin.labels.ReplicaLabels;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// The labels that mark the replicas of a Prometheus pair without a flag.
 public record DefaultReplicaLabels(List<String> names) {
@@ -16,9 +16,7 @@ public record DefaultReplicaLabels(List<String> names) {
 
     static DefaultReplicaLabels except(Collection<String> others) {
         return new DefaultReplicaLabels(
-                Stream.of("prometheus_replica", "__replica__")
-                        .filter(name -> !others.contains(name))
-                        .toList());
+                ReplicaLabels.NAMES.stream().filter(name -> !others.contains(name)).toList());
     }
 
     /// The first of these labels that a series has, or the empty string.

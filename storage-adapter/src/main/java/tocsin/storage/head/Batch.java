@@ -6,6 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.value.FloatHistogram;
+import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.Exemplars.Exemplar;
@@ -14,6 +15,7 @@ import tocsin.storage.wal.LogSink;
 import tocsin.storage.wal.WalRecords;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +29,9 @@ import java.util.function.ObjLongConsumer;
 public final class Batch {
     /// Records of about 64 KiB: large enough to compress, far below what a segment holds.
     private static final int RECORD_SAMPLES = 4096;
+
+    /// A rule that has not written for this long has lost its series to their sender.
+    private static final long RULE_PRECEDENCE_MILLIS = Duration.ofMinutes(5).toMillis();
 
     private final Head head;
     private final Window window;
@@ -190,6 +195,9 @@ public final class Batch {
     /// Adds a float to the current series.
     public Verdict add(long timestamp, double value) throws RefusedSeriesException, IOException {
         long raw = Double.doubleToRawLongBits(value);
+        if (yieldsToRule(timestamp)) {
+            return Verdict.OVERRULED;
+        }
         MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, raw, window);
         while (verdict == Verdict.SERIES_GONE) {
@@ -199,7 +207,8 @@ public final class Batch {
         if (verdict.isNew()) {
             log(verdict).add(into.id(), timestamp, raw);
         }
-        return overrulesPeer(into, verdict)
+        noteWriter(into, verdict, StaleMarker.is(value));
+        return overrules(into, verdict)
                 ? overwrite(timestamp, raw, null)
                 : recordResult(into, timestamp, verdict);
     }
@@ -207,6 +216,9 @@ public final class Batch {
     /// Adds a histogram with integer counts to the current series.
     public Verdict add(long timestamp, IntHistogram histogram)
             throws RefusedSeriesException, IOException {
+        if (yieldsToRule(timestamp)) {
+            return Verdict.OVERRULED;
+        }
         MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
@@ -218,7 +230,8 @@ public final class Batch {
                     into, histogram.positiveDeltas().length + histogram.negativeDeltas().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, histogram, null));
         }
-        return overrulesPeer(into, verdict)
+        noteWriter(into, verdict, false);
+        return overrules(into, verdict)
                 ? overwrite(timestamp, 0, histogram.toFloat())
                 : recordResult(into, timestamp, verdict);
     }
@@ -226,6 +239,9 @@ public final class Batch {
     /// Adds a histogram with float counts to the current series.
     public Verdict add(long timestamp, FloatHistogram histogram)
             throws RefusedSeriesException, IOException {
+        if (yieldsToRule(timestamp)) {
+            return Verdict.OVERRULED;
+        }
         MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
@@ -237,17 +253,44 @@ public final class Batch {
                     into, histogram.positiveBuckets().length + histogram.negativeBuckets().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, null, histogram));
         }
-        return overrulesPeer(into, verdict)
+        noteWriter(into, verdict, false);
+        return overrules(into, verdict)
                 ? overwrite(timestamp, 0, histogram)
                 : recordResult(into, timestamp, verdict);
     }
 
-    /// Whether a peer's result for this evaluation arrived before this member's own.
-    private boolean overrulesPeer(MemSeries into, Verdict verdict) {
+    /// While rules are being moved, Prometheus sends the series that they write here too. Samples
+    /// of both would count twice in a range, and put each other out of order.
+    private boolean yieldsToRule(long timestamp) {
+        MemSeries into = current();
+        return into.isRecorded
+                && origin == SampleOrigin.CLIENT
+                && !fromPeer
+                && into.endsNear(timestamp, RULE_PRECEDENCE_MILLIS);
+    }
+
+    private void noteWriter(MemSeries into, Verdict verdict, boolean ends) {
+        boolean sent = origin == SampleOrigin.CLIENT;
+        if (verdict == Verdict.STORED && into.isSent != sent) {
+            into.isSent = sent;
+        }
+        if (!sent && isOfRule(into)) {
+            into.isRecorded = !ends;
+        }
+    }
+
+    /// A scraper's samples of a member must not yield to that member's own.
+    private boolean isOfRule(MemSeries into) {
+        return origin == SampleOrigin.RECORDING_RULE
+                || into.labels().get(Labels.METRIC_NAME).startsWith("ALERTS");
+    }
+
+    /// Whether a peer's or a sender's result arrived before this member's own.
+    private boolean overrules(MemSeries into, Verdict verdict) {
         return (verdict == Verdict.DUPLICATE || verdict == Verdict.OUT_OF_ORDER)
                 && origin != SampleOrigin.CLIENT
                 && !fromPeer
-                && into.writtenByPeer;
+                && (into.writtenByPeer || (into.isSent && isOfRule(into)));
     }
 
     /// Stores a rule's float in the current series, in place of any sample at its timestamp.

@@ -58,6 +58,12 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     volatile boolean isOwn; // written by rules or the self-scrape
 
+    /// Whether a rule has written it, and has not ended it with a stale marker.
+    volatile boolean isRecorded;
+
+    /// Whether the newest samples may come from a client.
+    volatile boolean isSent;
+
     /// The mutable contents, valid only while the lock is held.
     record State(
             Chunk[] sealed, @Nullable OpenChunk open, @Nullable LateSamples late, long endsAt) {}
@@ -183,6 +189,11 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             return open.maxTime();
         }
         return sealed.length == 0 ? Long.MIN_VALUE : sealed[sealed.length - 1].maxTime();
+    }
+
+    /// Whether its newest sample is within some milliseconds of a time.
+    boolean endsNear(long timestamp, long distance) {
+        return !endsBefore(timestamp - distance) && endsBefore(timestamp + distance);
     }
 
     boolean endsBefore(long timestamp) {

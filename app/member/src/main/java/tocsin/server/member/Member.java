@@ -118,7 +118,12 @@ public final class Member {
         alarms = ProblemsPart.outlet(config, pipeline, alerts, absences, settings, environment);
         var storages =
                 new RoutedStorages(
-                        store, queries, config::own, settings.externalUrl(), environment.clock());
+                        store,
+                        queries,
+                        config::own,
+                        settings.externalUrl(),
+                        mesh::peersHaveSourceDefaults,
+                        environment.clock());
         rules =
                 RulesPart.open(
                         new RulesPart.Joined(storages, mesh, alerts, ingestion),

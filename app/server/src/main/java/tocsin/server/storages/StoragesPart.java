@@ -208,7 +208,9 @@ public final class StoragesPart {
 
     private void routeConsole(Storages storages) {
         Map<String, ConfinableQueries> byName = new LinkedHashMap<>();
-        byName.put(Storages.LOCAL, new EngineQueries(engine.over(localForApi)));
+        byName.put(
+                Storages.LOCAL,
+                new EngineQueries(engine.over(localForApi).ignoring(rules.constantLabels())));
         open.forEach((name, each) -> {
             each.side()
                     .source()
@@ -217,7 +219,10 @@ public final class StoragesPart {
         });
         if (forwarding.isEmpty()) {
             // Queries of the default storage share the API's concurrency limit.
-            byName.put(storages.api(), new EngineQueries(engine));
+            boolean local = storages.api().equals(Storages.LOCAL);
+            byName.put(
+                    storages.api(),
+                    new EngineQueries(local ? engine.ignoring(rules.constantLabels()) : engine));
         }
         prometheus.ifPresent(found -> byName.put(ConsoleQueries.PROMETHEUS, found));
         console.use(storages, byName);

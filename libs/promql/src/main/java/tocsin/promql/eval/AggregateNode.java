@@ -2,6 +2,7 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 
@@ -12,9 +13,15 @@ final class AggregateNode implements VectorNode {
     private final Expr.Aggregate node;
     private final VectorNode operand;
     private final @Nullable ScalarNode parameter;
+    private final Labels constant;
     private @Nullable Grouping grouping;
 
-    AggregateNode(Expr.Aggregate node, VectorNode operand, @Nullable ScalarNode parameter) {
+    AggregateNode(
+            Expr.Aggregate node,
+            VectorNode operand,
+            @Nullable ScalarNode parameter,
+            Labels constant) {
+        this.constant = constant;
         this.node = node;
         this.operand = operand;
         this.parameter = parameter;
@@ -33,7 +40,7 @@ final class AggregateNode implements VectorNode {
     private Grouping grouping(Run run, Vector input) {
         Grouping found = grouping;
         if (found == null || found.input() != input.shape()) {
-            found = Grouping.of(input.shape(), node.grouping(), run.budget());
+            found = Grouping.of(input.shape(), node.grouping(), constant, run.budget());
             grouping = found;
         }
         return found;

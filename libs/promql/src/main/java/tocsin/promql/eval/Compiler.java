@@ -2,6 +2,7 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
@@ -18,6 +19,7 @@ import java.util.Map;
 final class Compiler {
     private final SeriesSource source;
     private final PlanCaches caches;
+    private final Labels constant;
     private final EngineOptions options;
     private final EngineMetrics metrics;
     private final @Nullable Sharing sharing;
@@ -28,11 +30,13 @@ final class Compiler {
 
     Compiler(
             PlanCaches caches,
+            Labels constant,
             EngineOptions options,
             EngineMetrics metrics,
             @Nullable Sharing sharing,
             Expr expr) {
         this.caches = caches;
+        this.constant = constant;
         this.source = caches.source();
         this.options = options;
         this.metrics = metrics;
@@ -55,6 +59,11 @@ final class Compiler {
     /// The labels that selectors match but results lack.
     List<String> hidden() {
         return source instanceof HiddenLabels view ? view.hidden() : List.of();
+    }
+
+    /// The labels that joins and groupings ignore.
+    Labels constant() {
+        return constant;
     }
 
     PlanCaches caches() {
@@ -207,7 +216,10 @@ final class Compiler {
         Expr parameter = aggregate.parameter().orElse(null);
         boolean number = parameter != null && parameter.type() == ValueType.SCALAR;
         return new AggregateNode(
-                aggregate, operand, number && parameter != null ? scalar(parameter) : null);
+                aggregate,
+                operand,
+                number && parameter != null ? scalar(parameter) : null,
+                constant);
     }
 
     private VectorNode binary(Expr.Binary binary) {
@@ -225,8 +237,8 @@ final class Compiler {
         VectorNode right = vector(binary.right());
         Operator operator = binary.operator();
         return SetJoin.handles(operator)
-                ? new SetJoin(binary, left, right)
-                : new Joins.OfVectors(binary, left, right, delayed());
+                ? new SetJoin(binary, left, right, constant)
+                : new Joins.OfVectors(binary, left, right, delayed(), constant);
     }
 
     /// Compiles a range function.

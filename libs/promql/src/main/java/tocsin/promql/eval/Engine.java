@@ -10,7 +10,9 @@ import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.ValueType;
+import tocsin.promql.internal.ConstantLabelFinder;
 import tocsin.promql.internal.HiddenLabels;
+import tocsin.promql.internal.JoinedByConstantLabels;
 import tocsin.promql.internal.PartitionedSource;
 import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.internal.ScopedSource;
@@ -19,11 +21,14 @@ import tocsin.promql.internal.TenantIds;
 import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.parse.ParseException;
 import tocsin.promql.parse.Parser;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
 
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -56,6 +61,9 @@ public final class Engine {
     /// Evaluates the queries that name a hidden label; null if those do not see it either.
     private final @Nullable Engine labelled;
 
+    /// Null for plain PromQL.
+    private final @Nullable ConstantLabelFinder constants;
+
     /// An engine over a source.
     public Engine(
             SeriesSource source, EngineOptions options, Limits limits, EngineMetrics metrics) {
@@ -71,10 +79,17 @@ public final class Engine {
         this.rewrite = UnaryOperator.identity();
         this.hidden = List.of();
         this.labelled = null;
+        this.constants = null;
     }
 
     private Engine(Engine whole, Scope scope, UnaryOperator<Expr> rewrite) {
-        this(whole, ScopedSource.of(whole.source, scope), rewrite, whole.hidden, null);
+        this(
+                whole,
+                ScopedSource.of(whole.source, scope),
+                rewrite,
+                whole.hidden,
+                null,
+                whole.constantsOf(scope));
     }
 
     private Engine(
@@ -82,7 +97,9 @@ public final class Engine {
             SeriesSource source,
             UnaryOperator<Expr> rewrite,
             List<String> hidden,
-            @Nullable Engine labelled) {
+            @Nullable Engine labelled,
+            @Nullable ConstantLabelFinder constants) {
+        this.constants = constants;
         this.hidden = hidden;
         this.labelled = labelled;
         this.source = source;
@@ -95,6 +112,29 @@ public final class Engine {
         this.written = whole.written;
         this.responses = whole.responses;
         this.rewrite = rewrite;
+    }
+
+    /// A view of the embedded store in which joins and groupings ignore the [ConstantLabels], so
+    /// that they give what they do on the server that sent the samples.
+    public Engine ignoring(ConstantLabelFinder finder) {
+        return new Engine(this, source, rewrite, hidden, null, finder);
+    }
+
+    private @Nullable ConstantLabelFinder constantsOf(Scope scope) {
+        return constants == null ? null : constants.confinedTo(scope);
+    }
+
+    /// The labels that it ignores at a time. Blocks.
+    ///
+    /// @throws SourceException if the storage fails
+    public ConstantLabels constantLabels(long atMillis) throws SourceException {
+        return constants == null ? ConstantLabels.NONE : constants.at(atMillis);
+    }
+
+    /// The expressions that record a metric; empty if no rule writes it, or in plain PromQL.
+    public Optional<List<String>> recordersOf(String metric) {
+        return Optional.ofNullable(constants)
+                .map(finder -> finder.settings().recorded().get(metric));
     }
 
     /// A view of this engine that reads only the series in a scope. It shares all limits.
@@ -114,13 +154,19 @@ public final class Engine {
     public Engine forSource(Labels labels) {
         return labels.isEmpty()
                 ? this
-                : new Engine(this, new SourceSeries(source, labels), rewrite, List.of(), null);
+                : new Engine(
+                        this,
+                        new SourceSeries(source, labels),
+                        rewrite,
+                        List.of(),
+                        null,
+                        constants == null ? null : constants.forSource(labels));
     }
 
     /// A view of the embedded store that has the members' own series only for the selectors that
     /// ask for them.
     public Engine withoutOwnSeries() {
-        return new Engine(this, new WithoutOwnSeries(source), rewrite, hidden, null);
+        return new Engine(this, new WithoutOwnSeries(source), rewrite, hidden, null, constants);
     }
 
     /// A view of an engine that is confined to one tenant. Only the queries that name the tenant's
@@ -128,7 +174,7 @@ public final class Engine {
     public Engine forTenant(Scope tenant) {
         return tenant.onlyValue().isEmpty()
                 ? this
-                : new Engine(this, source, rewrite, List.of(tenant.label()), this);
+                : new Engine(this, source, rewrite, List.of(tenant.label()), this, constants);
     }
 
     /// A view that reads the series of some tenants. As in Mimir, they have their tenant in
@@ -139,7 +185,8 @@ public final class Engine {
                 new TenantIds(ScopedSource.of(source, tenants), tenants.label()),
                 rewrite,
                 List.of(),
-                null);
+                null,
+                constantsOf(tenants));
     }
 
     /// The view for a query that names tenants in its header. One for several sees `__tenant_id__`
@@ -366,13 +413,19 @@ public final class Engine {
         return new Prepared(this, query, parse(query), sharing);
     }
 
-    Plan plan(Expr expr, @Nullable Sharing sharing) {
+    Plan plan(Expr expr, Labels constant, @Nullable Sharing sharing) {
+        SeriesSource joined =
+                constant.isEmpty()
+                        ? source
+                        : new JoinedByConstantLabels(
+                                source, constant, metric -> recordersOf(metric).isPresent());
         return new Plan(
                 expr,
                 new Compiler(
                         new PlanCaches(
-                                hidden.isEmpty() ? source : new HiddenLabels(source, hidden),
+                                hidden.isEmpty() ? joined : new HiddenLabels(joined, hidden),
                                 limits.plans()),
+                        constant,
                         options,
                         metrics,
                         sharing,
@@ -477,8 +530,15 @@ public final class Engine {
         Duration lookback = wishes.lookback();
         long millis = (lookback == null ? options.lookback() : lookback).toMillis();
         var run = new Run(time, millis, budget, notes, wishes.view());
+        Labels constant;
+        try {
+            constant = constantLabels(time.end()).all();
+        } catch (SourceException e) {
+            throw CachedSelector.failure(e);
+        }
         Result.Value value =
-                prepared.with(budget, plan -> plan.verified(run, evaluation.of(plan, run)));
+                prepared.with(
+                        budget, constant, plan -> plan.verified(run, evaluation.of(plan, run)));
         return new Result(value, notes.warnings(), notes.infos(), budget.stats());
     }
 }

@@ -13,7 +13,8 @@ import java.util.Map;
 /// @param of the group of each row
 /// @param output the labels of the groups, in order of their first row
 record Grouping(Shape input, int[] of, Shape output) {
-    static Grouping of(Shape input, Expr.Grouping grouping, Budget budget) {
+    /// @param constant rows that differ only in these are one group, which has those of any row
+    static Grouping of(Shape input, Expr.Grouping grouping, Labels constant, Budget budget) {
         var names = new ArrayList<>(grouping.labels());
         if (grouping.without()) {
             names.add(Labels.METRIC_NAME);
@@ -30,13 +31,16 @@ record Grouping(Shape input, int[] of, Shape output) {
                             : grouping.without()
                                     ? input.labels(row).without(names)
                                     : input.labels(row).retain(names);
-            Integer group = groups.putIfAbsent(key, keys.size());
+            Integer group = groups.putIfAbsent(key.minus(constant), keys.size());
             if (group == null) {
                 of[row] = keys.size();
                 budget.labels(1);
                 keys.add(key);
             } else {
                 of[row] = group;
+                if (key.size() > keys.get(group).size()) {
+                    keys.set(group, key);
+                }
             }
         }
         return new Grouping(input, of, output(input, of, keys));

@@ -19,6 +19,7 @@ import java.util.Map;
 final class JoinTable {
     private final Expr.Binary node;
     private final boolean delayed;
+    private final Labels constant;
     private final Shape many;
     private final Shape one;
     private final List<Labels> keys = new ArrayList<>();
@@ -32,7 +33,14 @@ final class JoinTable {
     private final int[] single;
     private @Nullable Shape output;
 
-    JoinTable(Expr.Binary node, boolean delayed, Shape many, Shape one, Budget budget) {
+    JoinTable(
+            Expr.Binary node,
+            boolean delayed,
+            Labels constant,
+            Shape many,
+            Shape one,
+            Budget budget) {
+        this.constant = constant;
         this.node = node;
         this.delayed = delayed;
         this.many = many;
@@ -76,11 +84,13 @@ final class JoinTable {
         for (int row = 0; row < found.length; row++) {
             budget.compareLabels(1);
             Labels key = signature(node.matching(), shape.labels(row));
-            Integer place = signatures.get(key);
+            Labels compared = key.minus(constant);
+            Integer place = signatures.get(compared);
             found[row] = place == null ? keys.size() : place;
             if (place == null) {
                 keys.add(SharedLabels.of(key));
-                signatures.put(keys.getLast(), found[row]);
+                signatures.put(
+                        compared.size() == key.size() ? keys.getLast() : compared, found[row]);
             }
         }
         return found;

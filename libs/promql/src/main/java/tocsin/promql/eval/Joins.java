@@ -2,6 +2,7 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Expr.Cardinality;
 import tocsin.promql.ast.Operator;
@@ -19,9 +20,16 @@ final class Joins {
         private final VectorNode left;
         private final VectorNode right;
         private final boolean delayed;
+        private final Labels constant;
         private @Nullable JoinTable partners;
 
-        OfVectors(Expr.Binary node, VectorNode left, VectorNode right, boolean delayed) {
+        OfVectors(
+                Expr.Binary node,
+                VectorNode left,
+                VectorNode right,
+                boolean delayed,
+                Labels constant) {
+            this.constant = constant;
             this.node = node;
             this.left = left;
             this.right = right;
@@ -37,7 +45,9 @@ final class Joins {
             Vector one = swapped ? a : b;
             JoinTable found = partners;
             if (found == null || !found.areOf(many.shape(), one.shape())) {
-                found = new JoinTable(node, delayed, many.shape(), one.shape(), run.budget());
+                found =
+                        new JoinTable(
+                                node, delayed, constant, many.shape(), one.shape(), run.budget());
                 partners = found;
             }
             return run.held(new VectorJoin(node, run, found, many, one).join());

@@ -27,6 +27,7 @@ final class Plan implements AutoCloseable {
 
     private final MemoryLease retained;
     private final PlanCaches caches;
+    private final Labels constant;
     private long peakSeries;
     private int unusedEvaluations;
     private final Expr expr;
@@ -49,6 +50,7 @@ final class Plan implements AutoCloseable {
     Plan(Expr expr, Compiler compiler, MemoryLease retained) {
         this.retained = retained;
         this.caches = compiler.caches();
+        this.constant = compiler.constant();
         this.expr = expr;
         this.root =
                 switch (expr.type()) {
@@ -62,6 +64,11 @@ final class Plan implements AutoCloseable {
                                             : "");
                 };
         this.selections = compiler.selections();
+    }
+
+    /// Whether it was compiled for these constant labels.
+    boolean isFor(Labels constantLabels) {
+        return constant.equals(constantLabels);
     }
 
     /// Reserves what an evaluation left in the plan, and returns whether to keep it. A plan whose

@@ -2,6 +2,7 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.internal.SourceSeries;
@@ -43,6 +44,11 @@ public final class Prepared implements AutoCloseable {
                 engine.source() instanceof SourceSeries source ? source.overAllSeries(expr) : expr);
     }
 
+    /// The engine that evaluates it.
+    public Engine engine() {
+        return engine;
+    }
+
     /// Evaluates at an instant.
     ///
     /// @throws QueryException if evaluation fails
@@ -62,10 +68,14 @@ public final class Prepared implements AutoCloseable {
     }
 
     /// Lends the plan to one evaluation.
-    <T> T with(Budget budget, Function<Plan, T> evaluation) {
+    <T> T with(Budget budget, Labels constant, Function<Plan, T> evaluation) {
         Plan plan = idle.getAndSet(null);
+        if (plan != null && !plan.isFor(constant)) {
+            plan.close();
+            plan = null;
+        }
         if (plan == null) {
-            plan = engine.plan(expr, sharing);
+            plan = engine.plan(expr, constant, sharing);
         }
         boolean keep = false;
         try {

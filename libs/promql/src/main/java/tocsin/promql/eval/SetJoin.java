@@ -16,16 +16,18 @@ final class SetJoin implements VectorNode {
     private final Expr.Binary node;
     private final VectorNode left;
     private final VectorNode right;
+    private final Labels constant;
     private @Nullable Table table;
 
-    SetJoin(Expr.Binary node, VectorNode left, VectorNode right) {
+    SetJoin(Expr.Binary node, VectorNode left, VectorNode right, Labels constant) {
+        this.constant = constant;
         this.node = node;
         this.left = left;
         this.right = right;
     }
 
     /// The signatures of both sides, as long as their shapes stay.
-    private static final class Table {
+    private final class Table {
         private final Shape left;
         private final Shape right;
         private final int[] lefts;
@@ -53,7 +55,7 @@ final class SetJoin implements VectorNode {
             int[] found = new int[shape.size()];
             for (int row = 0; row < found.length; row++) {
                 budget.compareLabels(1);
-                Labels key = JoinTable.signature(matching, shape.labels(row));
+                Labels key = JoinTable.signature(matching, shape.labels(row)).minus(constant);
                 Integer place = signatures.putIfAbsent(key, signatures.size());
                 found[row] = place == null ? signatures.size() - 1 : place;
             }

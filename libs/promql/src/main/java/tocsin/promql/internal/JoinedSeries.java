@@ -4,6 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.value.StaleMarker;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,8 +12,9 @@ import java.util.List;
 
 /// Several series read as one, such as those that differ only in a replica label.
 ///
-/// A part's sample is left out if a preferred part has one at most [#GAP_MILLIS] before it. That
-/// does not depend on the range of a read, so callers may keep what they have read.
+/// A part's sample is left out if a preferred part has one at most [#GAP_MILLIS] before it, other
+/// than a stale marker. That does not depend on the range of a read, so callers may keep what they
+/// have read.
 ///
 /// @param parts the preferred one first
 public record JoinedSeries(Labels labels, List<Series> parts) implements Series {
@@ -57,8 +59,8 @@ public record JoinedSeries(Labels labels, List<Series> parts) implements Series 
         for (Series part : found) {
             var own = new SampleBuffer();
             part.read(withGap(fromExclusive), toInclusive, own);
-            joined = merge(joined, inGaps(own, preferred));
-            preferred = merge(preferred, own);
+            joined = merge(inGaps(own, preferred), joined);
+            preferred = merge(own, preferred);
         }
         Merging.keep(joined, timestamp -> timestamp > fromExclusive, into);
     }
@@ -78,7 +80,9 @@ public record JoinedSeries(Labels labels, List<Series> parts) implements Series 
     private static boolean isInGap(long timestamp, SampleBuffer preferred) {
         int found = Arrays.binarySearch(preferred.timestamps(), 0, preferred.size(), timestamp);
         int before = found >= 0 ? found : -found - 2;
-        return before < 0 || timestamp - preferred.timestamp(before) > GAP_MILLIS;
+        return before < 0
+                || StaleMarker.is(preferred.value(before))
+                || timestamp - preferred.timestamp(before) > GAP_MILLIS;
     }
 
     @Override

@@ -71,6 +71,7 @@ final class CancellationTest {
         var compiler =
                 new Compiler(
                         new PlanCaches(MEMORY, Engine.Limits.SERVER.plans()),
+                        Labels.EMPTY,
                         EngineOptions.SCRIPTS,
                         metrics,
                         null,

@@ -75,7 +75,7 @@ final class LogQuotes {
         this.slot = slot;
         this.context = context;
         this.remaining = context.timing().logLinesTimeout();
-        active.forEach(alert -> this.active.put(alert.labels(), alert));
+        active.forEach(alert -> this.active.put(alert.result(), alert));
     }
 
     /// Blocks.
@@ -87,17 +87,13 @@ final class LogQuotes {
         for (int i = 0; i < alerts.size(); i++) {
             AlertResult alert = alerts.get(i);
 
-            results.add(
-                    new AlertResult(
-                            alert.labels(),
-                            annotations(alert, samples.get(i), templates),
-                            alert.value()));
+            results.add(alert.withAnnotations(annotations(alert, samples.get(i), templates)));
         }
         return results;
     }
 
     private Labels annotations(AlertResult alert, Sample sample, AlertTemplates templates) {
-        Optional<RuleAlert> known = Optional.ofNullable(active.get(alert.labels()));
+        Optional<RuleAlert> known = Optional.ofNullable(active.get(alert.result()));
         Optional<AlertState> before = known.flatMap(RuleAlert::state);
         var delays = new AlertState.Delays(rule.holdFor(), rule.keepFiringFor());
         if (!isFiring(AlertState.next(before, true, slot, delays))
@@ -108,7 +104,7 @@ final class LogQuotes {
         rule.annotations()
                 .forEach((name, text) -> {
                     Supplier<String> expansion =
-                            () -> templates.annotation(text, sample, alert.labels());
+                            () -> templates.annotation(text, sample, alert.result());
                     if (!callsLogs(text, expansion)) {
                         return;
                     }

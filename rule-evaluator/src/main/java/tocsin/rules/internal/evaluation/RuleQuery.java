@@ -2,26 +2,25 @@ package tocsin.rules.internal.evaluation;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
-import tocsin.rules.AlertState;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.AlertVariables;
 import tocsin.rules.internal.group.LogExpression;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.Rule;
 import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.state.AlertIdentities;
 import tocsin.rules.internal.state.AlertResult;
 import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.DamagedInputs;
+import tocsin.rules.internal.state.KnownAlert;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.SilentInputs;
 import tocsin.rules.internal.state.Tick;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +47,7 @@ final class RuleQuery {
     private final SilentInputs silent;
     private final Optional<LogQuotes> quotes;
 
-    /// The states of the active alerts, if a template needs them.
-    private final Map<Labels, Optional<AlertState>> states = new HashMap<>();
+    private final List<KnownAlert> known;
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -88,12 +86,8 @@ final class RuleQuery {
         this.damaged =
                 new DamagedInputs(
                         sources, open.isEmpty() ? List.of() : context.stored().active(rule.key()));
-        if (rule.spec() instanceof RuleSpec.Alerting spec
-                && spec.annotations().values().stream().anyMatch(AlertVariables::readsActiveAt)) {
-            context.stored()
-                    .active(rule.key())
-                    .forEach(alert -> states.put(alert.labels(), alert.state()));
-        }
+        this.known =
+                rule.isAlerting() ? context.stored().known(group, rule, tick.isPast()) : List.of();
         this.quotes =
                 rule.spec() instanceof RuleSpec.Alerting spec
                                 && rule.expression() instanceof LogExpression source
@@ -166,6 +160,13 @@ final class RuleQuery {
         if (samples.isEmpty()) {
             return List.of();
         }
+        var identities =
+                new AlertIdentities(
+                        rule.expression(),
+                        known,
+                        context.settings().externalLabels(),
+                        tick.slot(),
+                        sampleMillis);
         var templates =
                 new AlertTemplates(
                         rule,
@@ -173,9 +174,10 @@ final class RuleQuery {
                         tick.slot(),
                         group.interval(),
                         context.templates().templatesOf(group.spec()),
-                        alert -> states.getOrDefault(alert, Optional.empty()));
-        List<AlertResult> alerts = AlertResult.of(templates, samples, open.keySet());
-        return quotes.map(lines -> lines.addTo(alerts, samples, templates)).orElse(alerts);
+                        identities);
+        List<AlertResult> results = AlertResult.of(templates, samples);
+        return identities.alertsOf(
+                quotes.map(lines -> lines.addTo(results, samples, templates)).orElse(results));
     }
 
     private OptionalLong samplesRead(Expression.Answer result) throws EvaluationException {

@@ -11,9 +11,11 @@ import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.state.AlertBatch;
+import tocsin.rules.internal.state.AlertIdentities;
 import tocsin.rules.internal.state.AlertResult;
 import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.DamagedInputs;
+import tocsin.rules.internal.state.KnownAlert;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
@@ -45,7 +47,7 @@ final class RuleRewind {
     /// What it reads, and the group writes after it.
     private final Set<SeriesName> writtenLater;
 
-    private final Set<Labels> openBefore;
+    private final List<KnownAlert> known;
     private final MemoryLease foldMemory;
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
@@ -71,7 +73,7 @@ final class RuleRewind {
         this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
         this.damaged = new DamagedInputs(sources, context.stored().active(rule.key()));
         this.writtenLater = group.readBeforeWritten(rule);
-        this.openBefore = context.stored().openSince(group, rule, first).keySet();
+        this.known = context.stored().known(group, rule, true);
         this.foldMemory = context.memory().lease();
     }
 
@@ -131,19 +133,24 @@ final class RuleRewind {
     private List<Sample> fold(RuleSpec.Alerting spec, Instant slot, List<Sample> result)
             throws EvaluationException {
         Refold fold = refold.orElseThrow();
-        List<AlertResult> alerts =
-                AlertResult.of(
-                        new AlertTemplates(
-                                rule,
-                                spec,
-                                slot,
-                                group.interval(),
-                                context.templates().templatesOf(group.spec()),
-                                fold::stateOf),
-                        result,
-                        openBefore);
-        context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         long at = group.sampleMillis(slot);
+        var identities =
+                new AlertIdentities(
+                        expression,
+                        fold.known(known),
+                        context.settings().externalLabels(),
+                        slot,
+                        at);
+        var templates =
+                new AlertTemplates(
+                        rule,
+                        spec,
+                        slot,
+                        group.interval(),
+                        context.templates().templatesOf(group.spec()),
+                        identities);
+        List<AlertResult> alerts = identities.alertsOf(AlertResult.of(templates, result));
+        context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         List<Sample> samples = fold.step(slot, damaged.keepFiring(spec, alerts, slot, at));
         Map<Labels, Long> resolved = fold.justResolved();
         resolved.keySet().forEach(endedOnOverdue::remove);

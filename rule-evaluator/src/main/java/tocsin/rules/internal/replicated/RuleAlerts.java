@@ -13,12 +13,19 @@ public final class RuleAlerts {
 
     public static RuleAlert evaluated(RuleAlert alert, Optional<AlertState> next, Instant at) {
         return new RuleAlert(
-                alert.labels(), alert.annotations(), alert.value(), next, alert.lastSentAt(), at);
+                alert.labels(),
+                alert.result(),
+                alert.annotations(),
+                alert.value(),
+                next,
+                alert.lastSentAt(),
+                at);
     }
 
     public static RuleAlert withLastSent(RuleAlert alert, Optional<Instant> at) {
         return new RuleAlert(
                 alert.labels(),
+                alert.result(),
                 alert.annotations(),
                 alert.value(),
                 alert.state(),

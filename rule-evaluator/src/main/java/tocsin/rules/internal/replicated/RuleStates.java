@@ -150,6 +150,7 @@ public final class RuleStates {
         boolean same =
                 stored.filter(known ->
                                 known.state().equals(alert.state())
+                                        && known.result().equals(alert.result())
                                         && known.lastSentAt().equals(alert.lastSentAt())
                                         && known.evaluatedAt()
                                                 .plus(REFRESH)

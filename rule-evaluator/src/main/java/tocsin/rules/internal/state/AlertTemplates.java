@@ -13,32 +13,29 @@ import tocsin.rules.internal.group.Rule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Expands the templates of one evaluation of an alerting rule. May block.
-///
-/// @param states the state of an alert before this evaluation, by its labels
 public record AlertTemplates(
         Rule rule,
         RuleSpec.Alerting spec,
         Instant slot,
         Duration interval,
         TemplateExpander expander,
-        Function<Labels, Optional<AlertState>> states) {
-    String label(String text, Sample sample) {
-        return expand(text, sample, Optional.empty());
+        AlertIdentities identities) {
+    /// @param server the labels that `$externalLabels` has besides the configured ones
+    String label(String text, Sample sample, Labels server) {
+        return expand(text, sample, server, Optional.empty());
     }
 
-    public String annotation(String text, Sample sample, Labels alert) {
+    public String annotation(String text, Sample sample, Labels result) {
         Instant activeAt =
-                states.apply(alert)
-                        .filter(state -> !(state instanceof AlertState.Resolved))
-                        .map(AlertState::activeAt)
-                        .orElse(slot);
-        return expand(text, sample, Optional.of(activeAt));
+                AlertVariables.readsActiveAt(text)
+                        ? identities.stateOf(result).map(AlertState::activeAt).orElse(slot)
+                        : slot;
+        return expand(text, sample, identities.labelsOfServer(), Optional.of(activeAt));
     }
 
-    private String expand(String text, Sample sample, Optional<Instant> activeAt) {
+    private String expand(String text, Sample sample, Labels server, Optional<Instant> activeAt) {
         if (!text.contains("{{")) {
             return text;
         }
@@ -50,6 +47,7 @@ public record AlertTemplates(
                 new TemplateExpander.Data(
                         spec.name(),
                         labels,
+                        server,
                         sample.value(),
                         sample.histogram(),
                         slot.toEpochMilli());

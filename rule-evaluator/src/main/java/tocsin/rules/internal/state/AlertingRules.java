@@ -109,9 +109,12 @@ public final class AlertingRules {
             var alert =
                     new RuleAlert(
                             result.labels(),
+                            result.result(),
                             result.annotations(),
                             result.value(),
-                            before == null ? Optional.empty() : before.state(),
+                            result.timer()
+                                    .or(() ->
+                                            Optional.ofNullable(before).flatMap(RuleAlert::state)),
                             before == null || !RuleAlerts.isFiring(before)
                                     ? Optional.empty()
                                     : before.lastSentAt(),

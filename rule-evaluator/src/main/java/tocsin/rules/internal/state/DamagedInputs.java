@@ -52,7 +52,7 @@ public record DamagedInputs(List<RuleIndex.Source> sources, List<RuleAlert> acti
                             .filter(series ->
                                     series.since().map(firing.firedAt()::isBefore).orElse(true))
                             .anyMatch(series -> agree(alert.labels(), series.labels(), ignored))) {
-                all.add(new AlertResult(alert.labels(), alert.annotations(), alert.value()));
+                all.add(AlertResult.of(alert));
             }
         }
         return all;

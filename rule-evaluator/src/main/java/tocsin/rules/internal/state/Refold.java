@@ -86,8 +86,7 @@ public final class Refold {
                                         .filter(state -> state.activeAt().isBefore(first))
                                         .flatMap(this::before));
         if (then.isPresent()) {
-            track(new AlertResult(stored.labels(), stored.annotations(), stored.value())).state =
-                    then;
+            track(AlertResult.of(stored)).state = then;
         }
     }
 
@@ -126,9 +125,31 @@ public final class Refold {
         return tracks.computeIfAbsent(result.labels().fingerprint(), _ -> new Track(result));
     }
 
-    /// The state of an alert before the next step.
-    public Optional<AlertState> stateOf(Labels alert) {
-        return Optional.ofNullable(tracks.get(alert.fingerprint())).flatMap(track -> track.state);
+    /// The alerts that the next step may continue.
+    ///
+    /// @param stored those that the rule had when the fold began, which say what was sent
+    public List<KnownAlert> known(List<KnownAlert> stored) {
+        var known = new LinkedHashMap<Labels, KnownAlert>();
+        for (KnownAlert alert : stored) {
+            known.put(
+                    alert.labels(),
+                    new KnownAlert(
+                            alert.labels(), alert.result(), Optional.empty(), alert.sentUntil()));
+        }
+        for (Track track : tracks.values()) {
+            Labels labels = track.result.labels();
+            KnownAlert sent = known.get(labels);
+            Instant until = sent == null ? Instant.MIN : sent.sentUntil();
+            boolean isNew = until.isBefore(first) && track.state.orElse(null) instanceof Firing;
+            known.put(
+                    labels,
+                    new KnownAlert(
+                            labels,
+                            track.result.result(),
+                            track.state,
+                            isNew ? Instant.MAX : until));
+        }
+        return List.copyOf(known.values());
     }
 
     /// Applies the next evaluation.
@@ -140,6 +161,9 @@ public final class Refold {
         for (AlertResult result : results) {
             Track track = track(result);
             track.result = result;
+            if (result.timer().isPresent()) {
+                track.state = result.timer();
+            }
             present.add(track);
         }
         last = at;
@@ -201,6 +225,7 @@ public final class Refold {
         AlertResult result = track.result;
         return new RuleAlert(
                 result.labels(),
+                result.result(),
                 result.annotations(),
                 result.value(),
                 track.state,

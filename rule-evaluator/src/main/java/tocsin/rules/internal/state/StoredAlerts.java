@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -47,6 +48,38 @@ public final class StoredAlerts {
     /// The pending and firing alerts of a rule.
     public List<RuleAlert> active(String ruleKey) {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
+    }
+
+    /// The alerts that a rule's results may continue.
+    ///
+    /// @param past whether to include those that only the ledger remembers
+    public List<KnownAlert> known(RuleGroup group, Rule rule, boolean past) {
+        Map<Fingerprint, RuleAlert> alerts = states.of(rule.key());
+        for (Fingerprint id : past ? ledger.alerts(rule.key()) : ledger.open(rule.key())) {
+            states.get(rule.key(), id).ifPresent(alert -> alerts.putIfAbsent(id, alert));
+        }
+        var known = new ArrayList<KnownAlert>(alerts.size());
+        alerts.forEach((id, alert) -> {
+            Instant until =
+                    group.isShadow()
+                            ? Instant.MIN
+                            : RuleAlerts.isFiring(alert) ? Instant.MAX : sentUntil(rule, id);
+            known.add(new KnownAlert(alert.labels(), alert.result(), alert.state(), until));
+        });
+        return known;
+    }
+
+    private Instant sentUntil(Rule rule, Fingerprint alert) {
+        Instant until = Instant.MIN;
+        for (LedgerEntry entry : ledger.of(rule.key(), alert)) {
+            until =
+                    Instants.later(
+                            until,
+                            entry.status() instanceof LedgerEntry.Closed closed
+                                    ? closed.end()
+                                    : Instant.MAX);
+        }
+        return until;
     }
 
     /// The alerts that fire or are open at their receivers, each with the sample time at which it

@@ -56,16 +56,11 @@ public record TimerRestoration(Restoration settings) {
                 Labels labels = sample.labels().without(List.of(Labels.METRIC_NAME));
                 Instant active = activeAt(activeAt, downAt, holdFor, now);
                 since.put(labels, active);
-                own.put(without(external, labels), active);
+                own.put(labels.minus(external), active);
             }
         }
         own.forEach(since::putIfAbsent);
         return since;
-    }
-
-    private static Labels without(Labels external, Labels labels) {
-        return labels.filter(
-                name -> !external.has(name) || !external.get(name).equals(labels.get(name)));
     }
 
     /// The restored start time. An alert whose `for` had elapsed at `downAt` fires immediately.

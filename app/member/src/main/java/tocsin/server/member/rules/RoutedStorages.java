@@ -10,14 +10,15 @@ import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.internal.AttributedSeries;
+import tocsin.promql.internal.ConstantLabelFinder;
 import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.RecordedMetrics;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.server.explain.LateArrivals;
 import tocsin.server.member.samples.QueryPart;
@@ -25,14 +26,14 @@ import tocsin.server.member.samples.StorePart;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The storages by name, and which rule group uses which.
 public final class RoutedStorages {
@@ -43,9 +44,10 @@ public final class RoutedStorages {
     private final String externalUrl;
     private final Served embedded;
     private final LateArrivals late;
+    private final ConstantLabelFinder constants;
     private volatile Routes routes;
     private volatile Duration catchUpWait = CatchUpWait.DEFAULT;
-    private volatile Map<String, Set<String>> recordedNames = Map.of();
+    private volatile Map<String, Map<String, List<String>>> recorded = Map.of();
 
     private record Routes(Storages storages, Map<String, Served> byName) {
         Served named(String name) {
@@ -60,18 +62,27 @@ public final class RoutedStorages {
     /// Starts with the embedded store alone.
     ///
     /// @param own the current `tocsin.yml`
+    /// @param ignoresConstantLabels whether all members do, so that their results are the same
     public RoutedStorages(
             StorePart store,
             QueryPart queries,
             Supplier<TocsinFile.Read> own,
             String externalUrl,
+            BooleanSupplier ignoresConstantLabels,
             InstantSource clock) {
         this.own = own;
         this.late = new LateArrivals(clock);
         this.externalUrl = externalUrl;
-        Engine engine =
-                queries.forRules(
-                        new AttributedSeries(new WithoutOwnSeries(store.store()), store.sources()));
+        var samples = new AttributedSeries(new WithoutOwnSeries(store.store()), store.sources());
+        constants =
+                new ConstantLabelFinder(
+                        samples,
+                        () ->
+                                new ConstantLabelFinder.Settings(
+                                        ignoresConstantLabels.getAsBoolean(),
+                                        own.get().externalLabels(),
+                                        recordedOn(Storages.LOCAL)));
+        Engine engine = queries.forRules(samples).ignoring(constants);
         embedded =
                 new Served(
                         new EmbeddedStoreExpressions(
@@ -109,15 +120,13 @@ public final class RoutedStorages {
     /// Records which metrics the rules of each storage write.
     public void rulesLoaded(List<RuleGroupSpec> groups) {
         Storages storages = routes.storages();
-        var names = new HashMap<String, Set<String>>();
-        for (RuleGroupSpec group : groups) {
-            Set<String> written =
-                    names.computeIfAbsent(storages.of(group), _ -> new HashSet<>(ALERT_SERIES));
-            group.rules().stream()
-                    .filter(RuleSpec.Recording.class::isInstance)
-                    .forEach(rule -> written.add(rule.name()));
-        }
-        recordedNames = names;
+        recorded =
+                groups.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        storages::of,
+                                        Collectors.collectingAndThen(
+                                                Collectors.toList(), RecordedMetrics::of)));
         storages.all().forEach(this::warnIfResultsAreInvisible);
     }
 
@@ -135,7 +144,16 @@ public final class RoutedStorages {
 
     /// The metric names that the rules of a storage write.
     public Set<String> recordedNames(String storage) {
-        return recordedNames.getOrDefault(storage, Set.of());
+        return recordedOn(storage).keySet();
+    }
+
+    private Map<String, List<String>> recordedOn(String storage) {
+        return recorded.getOrDefault(storage, Map.of());
+    }
+
+    /// Finds the labels that the rules on the embedded store ignore.
+    public ConstantLabelFinder constantLabels() {
+        return constants;
     }
 
     boolean hasExternal() {

@@ -88,7 +88,8 @@ class SourcesTest {
                 .templatesOf(group)
                 .expand(
                         template,
-                        new TemplateExpander.Data("A", Labels.EMPTY, 1, null, NOW.toEpochMilli()));
+                        new TemplateExpander.Data(
+                                "A", Labels.EMPTY, Labels.EMPTY, 1, null, NOW.toEpochMilli()));
     }
 
     @Test
