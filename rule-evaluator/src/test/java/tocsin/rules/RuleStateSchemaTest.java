@@ -1,5 +1,6 @@
 package tocsin.rules;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,12 @@ class RuleStateSchemaTest extends SchemaProperties<RuleAlertKey, RuleAlert> {
                         instant(draw));
         return new Versioned<>(
                 alert, new Stamp(draw.longBetween(1, 3), draw.oneOf(List.of("a", "b"))));
+    }
+
+    @Test
+    void theLabelsOfAnAlertsResultReadBack() {
+        var alert = new RuleAlert(Labels.of("alertname", "A", "cluster", "eu"), Labels.of("alertname", "A"), Labels.EMPTY, 1, Optional.empty(), Optional.empty(), Instant.EPOCH);
+        assertThat(schema.values().decode(schema.values().encode(alert))).isEqualTo(alert);
     }
 
     @Test
