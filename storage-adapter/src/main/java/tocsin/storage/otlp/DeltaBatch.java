@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 ///    acknowledged sample is on two members, so one of those asked has it.
 /// 3. A point after the last sample is stored as that sample plus its delta. If its period starts
 ///    after that sample, the old total is repeated at the start, so that `increase` sees the rise
-///    however long the exporter was silent.
+///    however long the exporter was silent. The first point follows a zero in the same way.
 /// 4. A point before the last sample was overtaken. The total of that time is repeated at its
 ///    timestamp, and its delta is added one millisecond after the last sample.
 ///
@@ -51,7 +51,6 @@ final class DeltaBatch {
     private final StoredTotals stored;
     private final Lock lock;
     private final PeerTotals peers;
-    private final boolean zerosAtStarts;
     private final Map<Labels, List<Delta>> pending = new LinkedHashMap<>();
     private long pendingBytes;
 
@@ -89,13 +88,11 @@ final class DeltaBatch {
     private record Delta(long start, long at, Total change, Consumer<String> rejection) {}
 
     /// Creates a batch that appends to `batch`, whose selected series it changes.
-    DeltaBatch(
-            Batch batch, StoredTotals stored, Lock lock, PeerTotals peers, boolean zerosAtStarts) {
+    DeltaBatch(Batch batch, StoredTotals stored, Lock lock, PeerTotals peers) {
         this.batch = batch;
         this.stored = stored;
         this.lock = lock;
         this.peers = peers;
-        this.zerosAtStarts = zerosAtStarts;
     }
 
     /// Begins a point. Errors go to `rejection`, at the latest during [#flush].
@@ -173,8 +170,10 @@ final class DeltaBatch {
             throws RefusedSeriesException, IOException {
         Total change = delta.change();
         if (totals.isEmpty()) {
-            if (zerosAtStarts) {
-                storeAtStart(delta, change.zero(), totals);
+            storeAtStart(delta, change.zero(), totals);
+            if (totals.isEmpty() && batch.takesStart(delta.at() - 1, delta.at())) {
+                // The start is unknown or too old, but the total was zero before this point.
+                store(delta.at() - 1, change.zero(), totals);
             }
             return store(delta.at(), change, totals);
         }

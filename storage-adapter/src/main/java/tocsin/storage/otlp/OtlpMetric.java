@@ -115,18 +115,13 @@ record OtlpMetric(
     }
 
     /// Rejects a metric that cannot be stored as series.
-    void check(boolean convertsDeltas) throws RefusedPointException {
+    void check() throws RefusedPointException {
         boolean hasTemporality =
                 switch (kind) {
                     case SUM, HISTOGRAM, EXPONENTIAL -> true;
                     case GAUGE, SUMMARY -> false;
                     case UNKNOWN -> throw new RefusedPointException("unknown metric type");
                 };
-        if (isDelta() && !convertsDeltas) {
-            throw new RefusedPointException(
-                    "delta temporality: set the exporter's temporality preference to cumulative, or"
-                            + " start Tocsin with --enable-feature=otlp-deltatocumulative");
-        }
         if (hasTemporality && temporality != CUMULATIVE && !isDelta()) {
             throw new RefusedPointException("no temporality; it must be cumulative or delta");
         }

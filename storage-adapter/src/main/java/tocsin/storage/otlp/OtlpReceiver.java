@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 
 /// Stores decompressed OTLP requests. Valid points are stored, and rejected ones are reported.
 /// Prometheus instead rejects a whole request for one out-of-order point, and only logs that it
-/// drops delta metrics.
+/// drops delta metrics, which are added up here.
 public final class OtlpReceiver {
     /// The mesh capability of members that convert deltas together.
     public static final String DELTA_CAPABILITY = "otlp-deltas";
@@ -39,14 +39,15 @@ public final class OtlpReceiver {
     private final Metadata metadata;
     private final Features features;
 
+    /// Guards the running totals of delta points.
+    private final Lock totals = new ReentrantLock();
+
     /// The optional behaviour.
     ///
-    /// @param deltas the lock for running totals; null if deltas are rejected
     /// @param peers null if this member converts on its own
     private record Features(
             Function<Optional<Scope>, ReplicaFilter> filters,
             boolean zerosAtStarts,
-            @Nullable Lock deltas,
             @Nullable DeltaPeers peers,
             RejectionListener listener) {}
 
@@ -65,7 +66,7 @@ public final class OtlpReceiver {
                 rules,
                 metrics,
                 metadata,
-                new Features(_ -> ReplicaFilter.NONE, false, null, null, RejectionListener.NONE));
+                new Features(_ -> ReplicaFilter.NONE, false, null, RejectionListener.NONE));
     }
 
     private OtlpReceiver(
@@ -89,7 +90,6 @@ public final class OtlpReceiver {
                 new Features(
                         tracker::timedFilter,
                         features.zerosAtStarts(),
-                        features.deltas(),
                         features.peers(),
                         features.listener()));
     }
@@ -98,34 +98,13 @@ public final class OtlpReceiver {
     public OtlpReceiver withListener(RejectionListener listener) {
         return with(
                 new Features(
-                        features.filters(),
-                        features.zerosAtStarts(),
-                        features.deltas(),
-                        features.peers(),
-                        listener));
+                        features.filters(), features.zerosAtStarts(), features.peers(), listener));
     }
 
     /// Returns a receiver that stores a zero at each counter's start time, for
     /// `created-timestamp-zero-ingestion`.
     public OtlpReceiver withZerosAtStarts() {
-        return with(
-                new Features(
-                        features.filters(),
-                        true,
-                        features.deltas(),
-                        features.peers(),
-                        features.listener()));
-    }
-
-    /// Returns a receiver that adds up delta points, for `otlp-deltatocumulative`.
-    public OtlpReceiver withDeltaConversion() {
-        return with(
-                new Features(
-                        features.filters(),
-                        features.zerosAtStarts(),
-                        new ReentrantLock(),
-                        null,
-                        features.listener()));
+        return with(new Features(features.filters(), true, features.peers(), features.listener()));
     }
 
     /// Returns a receiver that adds up delta points together with the members that replicate its
@@ -135,7 +114,7 @@ public final class OtlpReceiver {
     /// @param settled whether this member has found its peers, or has stopped waiting for them
     /// @param memory for forwarded requests
     /// @param executor runs the requests of peers, which block
-    public OtlpReceiver withDeltaConversion(
+    public OtlpReceiver withSharedTotals(
             String self,
             PeerChannel channel,
             BooleanSupplier settled,
@@ -147,7 +126,6 @@ public final class OtlpReceiver {
                         new Features(
                                 features.filters(),
                                 features.zerosAtStarts(),
-                                new ReentrantLock(),
                                 peers,
                                 features.listener()));
         peers.serve(receiver::writeHere, new StoredTotals(store), executor);
@@ -173,17 +151,13 @@ public final class OtlpReceiver {
                 : writeHere(request);
     }
 
-    private @Nullable DeltaBatch deltas(Batch batch) {
-        Lock lock = features.deltas();
+    private DeltaBatch deltas(Batch batch) {
         DeltaPeers peers = features.peers();
-        return lock == null
-                ? null
-                : new DeltaBatch(
-                        batch,
-                        new StoredTotals(store),
-                        lock,
-                        peers == null ? DeltaBatch.PeerTotals.NONE : peers.totals(),
-                        features.zerosAtStarts());
+        return new DeltaBatch(
+                batch,
+                new StoredTotals(store),
+                totals,
+                peers == null ? DeltaBatch.PeerTotals.NONE : peers.totals());
     }
 
     private OtlpOutcome writeHere(DeltaMessages.Request.Convert request) {
@@ -218,9 +192,7 @@ public final class OtlpReceiver {
                 broken = String.valueOf(e.getMessage());
                 listener.rejected(Reason.WRITE_FAILED, Labels.EMPTY, broken);
             }
-            if (deltas != null) {
-                deltas.flush();
-            }
+            deltas.flush();
             batch.commit();
         } catch (IOException e) {
             return failed(String.valueOf(e.getMessage()), listener);

@@ -1,7 +1,5 @@
 package tocsin.storage.otlp;
 
-import org.jspecify.annotations.Nullable;
-
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
@@ -30,7 +28,7 @@ final class OtlpRequestReader {
     private final OtlpTranslation rules;
     private final OtlpNames names;
     private final OtlpPointWriter writer;
-    private final @Nullable DeltaBatch deltas;
+    private final DeltaBatch deltas;
     private final Metadata metadata;
     private final RejectionListener listener;
     private final Reasons reasons = new Reasons();
@@ -39,12 +37,11 @@ final class OtlpRequestReader {
     private long earliest;
     private long newest;
 
-    /// Creates a reader; without `deltas`, it rejects delta points.
     OtlpRequestReader(
             byte[] message,
             OtlpTranslation rules,
             OtlpPointWriter writer,
-            @Nullable DeltaBatch deltas,
+            DeltaBatch deltas,
             Metadata metadata,
             RejectionListener listener) {
         this.listener = listener;
@@ -217,7 +214,7 @@ final class OtlpRequestReader {
         String name = "";
         String problem = problemOfScope;
         try {
-            metric.check(deltas != null);
+            metric.check();
             name = names.metric(metric);
             metadata.put(name, metric.type(), metric.description(), names.unit(metric));
         } catch (RefusedPointException e) {
@@ -252,7 +249,7 @@ final class OtlpRequestReader {
         try {
             OtlpPoint point = new OtlpPointReader(in).read(metric.kind());
             long at =
-                    deltas != null && metric.isDelta()
+                    metric.isDelta()
                             ? writer.writeDelta(
                                     name,
                                     resource,

@@ -129,7 +129,7 @@ final class GeneratedDecoder {
                         temporality,
                         0,
                         0);
-        described.check(/* convertsDeltas= */ false);
+        described.check();
         String name = names.metric(described);
         metadata.put(name, described.type(), described.description(), names.unit(described));
         for (OtlpPoint point : points) {

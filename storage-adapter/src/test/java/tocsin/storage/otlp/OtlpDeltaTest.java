@@ -105,7 +105,7 @@ final class OtlpDeltaTest {
             receivers.put(
                     name,
                     receiver(name)
-                            .withDeltaConversion(
+                            .withSharedTotals(
                                     name,
                                     new Channel(name),
                                     () -> !unsettled.contains(name),
@@ -182,7 +182,8 @@ final class OtlpDeltaTest {
         unsettled.clear();
         assertThat(write(1, orders(3, 2))).isEqualTo(STORED);
 
-        assertThat(samples("orders_total")).isEqualTo(Map.of(1000L, 3.0, 2000L, 4.0, 3000L, 6.0));
+        assertThat(samples("orders_total"))
+                .isEqualTo(Map.of(1L, 0.0, 1000L, 3.0, 2000L, 4.0, 3000L, 6.0));
         assertThat(stores.get(MEMBERS.get(1)).seriesCount()).isPositive();
         assertThat(stores.get(MEMBERS.get(2)).seriesCount()).isZero();
     }
@@ -289,7 +290,10 @@ final class OtlpDeltaTest {
         }
 
         assertThat(samples("classic_bucket", Matcher.equal("le", "2")))
-                .isEqualTo(Map.of(1000L, 1.0, 2000L, 1.0, 2001L, 1.0, 3000L, 5.0, 3001L, 9.0));
+                .isEqualTo(
+                        Map.of(
+                                1L, 0.0, 1000L, 1.0, 2000L, 1.0, 2001L, 1.0, 3000L, 5.0, 3001L,
+                                9.0));
         assertThat(samples("classic_count").lastEntry().getValue()).isEqualTo(27.0);
         assertThat(samples("classic_sum").lastEntry().getValue()).isEqualTo(30.0);
         assertThat(samples("native").lastEntry().getValue())
@@ -309,21 +313,28 @@ final class OtlpDeltaTest {
         }
         for (int i : new int[] {1, 7_000, 9_999}) {
             assertThat(samples("orders_total", Matcher.equal("n", "v" + i)).values())
-                    .containsExactly(1.0 * i, 2.0 * i);
+                    .containsExactly(0.0, 1.0 * i, 2.0 * i);
         }
     }
 
     @Test
     void theFirstPointOfAnEmptyStoreGetsItsZero() throws Exception {
-        OtlpReceiver alone = receiver(MEMBERS.get(0)).withZerosAtStarts().withDeltaConversion();
+        OtlpReceiver alone = receiver(MEMBERS.get(0));
         alone.write(orders(2, 3));
 
         assertThat(samples("orders_total")).isEqualTo(Map.of(1001L, 0.0, 2000L, 3.0));
     }
 
     @Test
+    void aFirstPointWithoutAStartTimeGetsItsZeroToo() throws Exception {
+        write(0, request(metric("orders", "", 7, sum(DELTA, number(NOW, 3)))));
+
+        assertThat(samples("orders_total")).isEqualTo(Map.of(-1L, 0.0, 0L, 3.0));
+    }
+
+    @Test
     void theZeroAtTheStartLeavesRoomForTheEarlierPoint() throws Exception {
-        OtlpReceiver alone = receiver(MEMBERS.get(0)).withZerosAtStarts().withDeltaConversion();
+        OtlpReceiver alone = receiver(MEMBERS.get(0));
         alone.write(orders(2, 3));
         alone.write(orders(1, 4));
 
@@ -339,7 +350,8 @@ final class OtlpDeltaTest {
             assertThat(write(1, orders(second, 1))).isEqualTo(STORED);
         }
         assertThat(samples("orders_total"))
-                .isEqualTo(Map.of(1000L, 3.0, 299_001L, 3.0, 300_000L, 4.0, 301_000L, 5.0));
+                .isEqualTo(
+                        Map.of(1L, 0.0, 1000L, 3.0, 299_001L, 3.0, 300_000L, 4.0, 301_000L, 5.0));
     }
 
     @Test

@@ -297,13 +297,13 @@ class OtlpReceiverTest {
 
     @Test
     void invalidPointsAreReportedAndTheRestStored() throws Exception {
-        var delta = metric("d", "", 7, sum(1, number(NOW, 1), number(NOW + 1, 2)));
+        var unspecified = metric("d", "", 7, sum(0, number(NOW, 1), number(NOW + 1, 2)));
         var valueless = fixed(out(), 3, NOW * 1_000_000);
         var late = number(NOW - 2 * 3_600_000, 1);
         byte[] request =
                 request(
                         metric("good", "", 5, gauge(number(NOW, 1))),
-                        delta,
+                        unspecified,
                         metric("...", "", 5, gauge(number(NOW, 1))),
                         metric("v", "", 5, gauge(valueless)),
                         metric("z", "", 5, gauge(out().f64(4, 1))),
@@ -312,9 +312,7 @@ class OtlpReceiverTest {
 
         assertThat(why(request).lines())
                 .containsExactly(
-                        "7: metric \"d\": delta temporality: set the exporter's temporality"
-                                + " preference to cumulative, or start Tocsin with"
-                                + " --enable-feature=otlp-deltatocumulative",
+                        "7: metric \"d\": no temporality; it must be cumulative or delta",
                         "metric \"...\": the name has no letters or digits",
                         "metric \"v\": a data point without a value",
                         "metric \"z\": a data point without a time",

@@ -31,8 +31,7 @@ final class Features {
                     "promql-binop-fill-modifiers",
                     "promql-delayed-name-removal",
                     "use-start-timestamps",
-                    "type-and-unit-labels",
-                    "otlp-deltatocumulative");
+                    "type-and-unit-labels");
 
     /// Upstream features that are always on here, or that tune parts which Tocsin lacks.
     private static final Set<String> WITHOUT_EFFECT =
@@ -49,6 +48,7 @@ final class Features {
                     "native-histograms",
                     "old-ui",
                     "ooo-native-histograms",
+                    "otlp-deltatocumulative",
                     "promql-unquoted-utf8-names",
                     "st-synthesis",
                     "use-uncached-io",
@@ -59,7 +59,7 @@ final class Features {
             Map.of(
                     "auto-reload-config", "set --config.auto-reload-interval",
                     "otlp-native-delta-ingestion",
-                            "delta points are rejected unless you enable otlp-deltatocumulative",
+                            "delta points are added up, and stored as counters",
                     "promql-per-step-stats", "query statistics have totals only",
                     "search-api", "use /api/v1/labels and /api/v1/label/NAME/values",
                     "st-storage", "use created-timestamp-zero-ingestion");

@@ -104,10 +104,11 @@ public class ServerFlags {
                 "PromQL: promql-experimental-functions,"
                         + " promql-binop-fill-modifiers, promql-delayed-name-removal,"
                         + " use-start-timestamps, type-and-unit-labels.",
-                "Ingestion: created-timestamp-zero-ingestion, otlp-deltatocumulative.",
+                "Ingestion: created-timestamp-zero-ingestion.",
                 "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits),"
-                    + " promql-duration-expr and promql-extended-range-selectors (always on), and"
-                    + " Prometheus's features for its storage engine, scraping and UI."
+                        + " otlp-deltatocumulative, promql-duration-expr and"
+                        + " promql-extended-range-selectors (always on), and"
+                        + " Prometheus's features for its storage engine, scraping and UI."
             })
     List<String> features = new ArrayList<>();
 

@@ -42,17 +42,13 @@ public final class SettingsFromFlags {
     private static MemberSettings.Ingestion ingestion(Options options) {
         Set<String> features = options.query().features();
         Options.Replication replication = options.replication();
-        OtlpMode otlp =
-                features.contains("otlp-deltatocumulative")
-                        ? OtlpMode.WITH_DELTAS
-                        : OtlpMode.CUMULATIVE_ONLY;
         return new MemberSettings.Ingestion(
                 replication.enabled()
                         ? Optional.of(ReplicationSettings.withCopyRate(replication.catchUpRate()))
                         : Optional.empty(),
                 replication.pairs(),
                 features.contains("created-timestamp-zero-ingestion"),
-                options.web().otlpReceiver() ? otlp : OtlpMode.OFF);
+                options.web().otlpReceiver() ? OtlpMode.ON : OtlpMode.OFF);
     }
 
     private static PipelineSettings pipeline(Options options, MemoryBudget memory) {

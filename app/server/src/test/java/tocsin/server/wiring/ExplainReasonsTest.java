@@ -55,7 +55,7 @@ class ExplainReasonsTest {
               - {alert: Invalid, expr: invalid > 0}
               - {alert: Wide, expr: wide > 0}
               - {alert: Standby, expr: only_on_b > 0}
-              - {alert: Delta, expr: orders_total > 0}
+              - {alert: Untranslated, expr: orders_total > 0}
               - {alert: Stopped, expr: stopped > 0}
               - {alert: Sparse, expr: 'rate(sparse[1m]) > 0'}
               - {alert: Conflict, expr: conflict > 5 and raced}
@@ -156,7 +156,7 @@ class ExplainReasonsTest {
         write(0, 1, "raced", "cluster", "eu", "replica", "a");
         post(
                 "/api/v1/otlp/v1/metrics",
-                "{'resourceMetrics': [{'scopeMetrics': [{'metrics': [{'name': 'orders', 'sum': {'aggregationTemporality': 1, 'isMonotonic': true, 'dataPoints': [{'timeUnixNano': '%d000000', 'asInt': '1'}]}}]}]}]}"
+                "{'resourceMetrics': [{'scopeMetrics': [{'metrics': [{'name': 'orders', 'sum': {'aggregationTemporality': 0, 'isMonotonic': true, 'dataPoints': [{'timeUnixNano': '%d000000', 'asInt': '1'}]}}]}]}]}"
                         .formatted(START.toEpochMilli()));
     }
 
@@ -264,7 +264,7 @@ class ExplainReasonsTest {
                     Invalid | sample-invalid | duplicated label
                     Wide | series-limit | is longer than
                     Standby | ha-standby | came from replica="b"
-                    Delta | otlp-rejected | delta
+                    Untranslated | otlp-rejected | no temporality
                     Stopped | series-stopped | the last sample is from
                     Sparse | window-too-short | they come every 1m
                     OnRecorded | recording-rule-empty | the recording rule job:broken has no result

@@ -102,7 +102,6 @@ class ScopedSeriesTest {
                         "--tocsin.config=" + root.resolve("tocsin.yml"),
                         "--web.config.file=" + root.resolve("web.yml"),
                         "--web.enable-otlp-receiver",
-                        "--enable-feature=otlp-deltatocumulative",
                         "--ha-tracker.replica-label=replica");
         admin = new TeamClient(member, "admin");
         shop = new TeamClient(member, "shop");

@@ -135,11 +135,9 @@ class OtlpIT {
                     Duration.ofSeconds(60),
                     () -> !query("up", System.currentTimeMillis()).equals("[]"));
             long past = NOW - Duration.ofHours(3).toMillis();
-            byte[] request = request(counter("net.in", 2, past, 3), counter("d", 1, past, 1));
+            byte[] request = request(counter("net.in", 2, past, 3), counter("d", 0, past, 1));
             var answer = post(gzip(request), PROTOBUF, "gzip");
-            assertThat(text(answer))
-                    .startsWith("200 ")
-                    .contains("metric \"d\": delta temporality: set the exporter");
+            assertThat(text(answer)).startsWith("200 ").contains("metric \"d\": no temporality");
             assertThat(post(request(counter("net.in", 2, NOW, 5)), PROTOBUF, "").body()).isEmpty();
 
             assertThat(query("net_in_bytes_total", past))

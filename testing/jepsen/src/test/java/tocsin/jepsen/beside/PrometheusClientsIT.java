@@ -101,7 +101,7 @@ final class PrometheusClientsIT {
                 List.of(
                         "--tocsin.config=" + own,
                         "--web.enable-otlp-receiver",
-                        "--enable-feature=otlp-deltatocumulative,promql-binop-fill-modifiers");
+                        "--enable-feature=promql-binop-fill-modifiers");
         Path routing =
                 file("alertmanager.yml", "route: {receiver: none}\nreceivers: [{name: none}]");
         cluster =

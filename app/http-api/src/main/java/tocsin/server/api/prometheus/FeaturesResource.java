@@ -54,8 +54,7 @@ public final class FeaturesResource {
         category("api").put("admin", adminApi);
         category("otlp_receiver").put("otlp", otlp);
         category("api").put("otlp_write_receiver", otlp);
-        category("otlp_receiver")
-                .put("delta_conversion", otlp && enabled.contains("otlp-deltatocumulative"));
+        category("otlp_receiver").put("delta_conversion", otlp);
         category("otlp_receiver").put("native_delta_ingestion", false);
         category("promql")
                 .put("delayed_name_removal", enabled.contains("promql-delayed-name-removal"));

@@ -45,15 +45,14 @@ public record MemberSettings(
             OtlpMode otlp) {
         /// Without replication, senders write to every member, and each keeps its own totals.
         public boolean sharesDeltas() {
-            return otlp == OtlpMode.WITH_DELTAS && replication.isPresent();
+            return otlp == OtlpMode.ON && replication.isPresent();
         }
     }
 
-    /// What the OTLP receiver accepts.
+    /// Whether the OTLP receiver runs.
     public enum OtlpMode {
         OFF,
-        CUMULATIVE_ONLY,
-        WITH_DELTAS
+        ON
     }
 
     /// Query settings.

@@ -114,17 +114,14 @@ public final class SampleIngestion implements SampleCoverage {
                                 part.metadata())
                         .withHaTracker(pairs)
                         .withListener(rejections);
-        OtlpReceiver cumulative = settings.zerosAtStarts() ? plain.withZerosAtStarts() : plain;
-        if (settings.otlp() != MemberSettings.OtlpMode.WITH_DELTAS) {
-            return cumulative;
-        }
+        OtlpReceiver alone = settings.zerosAtStarts() ? plain.withZerosAtStarts() : plain;
         Optional<PeerChannel> peers =
                 settings.sharesDeltas()
                         ? mesh.channel(OtlpReceiver.DELTA_CAPABILITY, Lane.BULK)
                         : Optional.empty();
         return peers.isEmpty()
-                ? cumulative.withDeltaConversion()
-                : cumulative.withDeltaConversion(
+                ? alone
+                : alone.withSharedTotals(
                         mesh.self(),
                         peers.get(),
                         () -> settled,
