@@ -3,9 +3,11 @@ package tocsin.rules.promql;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.AttributedSeries;
 import tocsin.promql.internal.DamageAwareSelector;
 import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -18,6 +20,7 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.Lateness;
 import tocsin.rules.internal.group.PushedExpression;
 import tocsin.rules.internal.group.ScopedExpressions;
+import tocsin.rules.internal.group.SourceDirectory;
 import tocsin.rules.internal.group.SourceGroups;
 
 import java.time.Duration;
@@ -31,7 +34,7 @@ import java.util.function.ToLongFunction;
 
 /// Expressions over the embedded store, whose samples are pushed by senders that may lag. Results
 /// are plain PromQL. In addition, rules can find overdue series and evaluate past times again.
-public final class EmbeddedStoreExpressions implements Expressions {
+public final class EmbeddedStoreExpressions implements Expressions, SourceDirectory.Holder {
     private final Engine engine;
     private final PromqlExpressions plain;
     private final Supplier<Duration> tolerance;
@@ -48,6 +51,11 @@ public final class EmbeddedStoreExpressions implements Expressions {
         this.engine = engine;
         this.plain = plain;
         this.tolerance = tolerance;
+    }
+
+    @Override
+    public Optional<SourceDirectory> directory() {
+        return SourceDirectory.of(AttributedSeries.lookupOf(engine.source()));
     }
 
     @Override
@@ -228,6 +236,16 @@ public final class EmbeddedStoreExpressions implements Expressions {
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
             return query.evaluate(atMillis);
+        }
+
+        @Override
+        public ConstantLabels constantLabels(long atMillis) throws EvaluationException {
+            return query.constantLabels(atMillis);
+        }
+
+        @Override
+        public Labels inheritedLabels(long atMillis) throws EvaluationException {
+            return query.inheritedLabels(atMillis);
         }
 
         @Override

@@ -4,6 +4,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.alertmanagers.Alertmanagers;
+import tocsin.config.internal.PerSource;
 import tocsin.mesh.wire.Lane;
 import tocsin.pipeline.internal.problem.AlarmOutlet;
 import tocsin.problem.internal.Absence;
@@ -117,7 +118,12 @@ public final class Member {
         alarms = ProblemsPart.outlet(config, pipeline, alerts, absences, settings, environment);
         var storages =
                 new RoutedStorages(
-                        store, queries, config::own, settings.externalUrl(), environment.clock());
+                        store,
+                        queries,
+                        config::own,
+                        settings.externalUrl(),
+                        mesh::peersHaveSourceDefaults,
+                        environment.clock());
         rules =
                 RulesPart.open(
                         new RulesPart.Joined(storages, mesh, alerts, ingestion),
@@ -272,7 +278,7 @@ public final class Member {
                     configuration.rules(),
                     group -> stored.lastChange(group).orElse("a change to " + group.file()));
             rulesLoaded.run();
-            if (!searching && !configuration.settings().perSource().isEmpty()) {
+            if (!searching && !PerSource.split(configuration.settings().perSource()).isEmpty()) {
                 searching = true;
                 environment.executor("sources", Work.CONFIGURATION).execute(this::followSources);
             }

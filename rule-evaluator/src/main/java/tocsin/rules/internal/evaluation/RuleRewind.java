@@ -11,12 +11,15 @@ import tocsin.rules.internal.group.RuleGroup;
 import tocsin.rules.internal.group.RuleIndex;
 import tocsin.rules.internal.group.SeriesName;
 import tocsin.rules.internal.state.AlertBatch;
+import tocsin.rules.internal.state.AlertIdentities;
 import tocsin.rules.internal.state.AlertResult;
 import tocsin.rules.internal.state.AlertTemplates;
 import tocsin.rules.internal.state.DamagedInputs;
+import tocsin.rules.internal.state.KnownAlert;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.OverdueInputs;
 import tocsin.rules.internal.state.Refold;
+import tocsin.rules.internal.state.SilentInputs;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,11 +47,12 @@ final class RuleRewind {
     /// What it reads, and the group writes after it.
     private final Set<SeriesName> writtenLater;
 
-    private final Set<Labels> openBefore;
+    private final List<KnownAlert> known;
     private final MemoryLease foldMemory;
     private Optional<Set<Labels>> series = Optional.empty();
     private OverdueInputs inputs = OverdueInputs.NONE;
     private Optional<Map<Labels, Long>> open = Optional.empty();
+    private SilentInputs silent = SilentInputs.NONE;
     private Instant last = Instant.MIN;
     private boolean failed;
 
@@ -69,7 +73,7 @@ final class RuleRewind {
         this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
         this.damaged = new DamagedInputs(sources, context.stored().active(rule.key()));
         this.writtenLater = group.readBeforeWritten(rule);
-        this.openBefore = context.stored().openSince(group, rule, first).keySet();
+        this.known = context.stored().known(group, rule, true);
         this.foldMemory = context.memory().lease();
     }
 
@@ -89,6 +93,7 @@ final class RuleRewind {
     /// Call it on the loop before a step that may be the last, which then looks for overdue series.
     void nearEnd(Instant slot) {
         open = Optional.of(context.stored().openSince(group, rule, slot));
+        silent = SilentInputs.of(rule, sources, open.get(), context.stored());
     }
 
     /// Evaluates the rule again, and returns what it writes for that time. Blocks.
@@ -128,19 +133,24 @@ final class RuleRewind {
     private List<Sample> fold(RuleSpec.Alerting spec, Instant slot, List<Sample> result)
             throws EvaluationException {
         Refold fold = refold.orElseThrow();
-        List<AlertResult> alerts =
-                AlertResult.of(
-                        new AlertTemplates(
-                                rule,
-                                spec,
-                                slot,
-                                group.interval(),
-                                context.templates().templatesOf(group.spec()),
-                                fold::stateOf),
-                        result,
-                        openBefore);
-        context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         long at = group.sampleMillis(slot);
+        var identities =
+                new AlertIdentities(
+                        expression,
+                        fold.known(known),
+                        context.settings().externalLabels(),
+                        slot,
+                        at);
+        var templates =
+                new AlertTemplates(
+                        rule,
+                        spec,
+                        slot,
+                        group.interval(),
+                        context.templates().templatesOf(group.spec()),
+                        identities);
+        List<AlertResult> alerts = identities.alertsOf(AlertResult.of(templates, result));
+        context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         List<Sample> samples = fold.step(slot, damaged.keepFiring(spec, alerts, slot, at));
         Map<Labels, Long> resolved = fold.justResolved();
         resolved.keySet().forEach(endedOnOverdue::remove);
@@ -150,7 +160,7 @@ final class RuleRewind {
         if (open.isPresent()) {
             var unsure = new HashMap<>(open.get());
             unsure.putAll(endedOnOverdue);
-            inputs = overdue(spec, unsure, at);
+            inputs = overdue(spec, unsure, at).withSilent(silent.keptOpen(spec, alerts, at));
         }
         return samples;
     }

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.duration.internal.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -49,6 +50,38 @@ public final class StoredAlerts {
         return states.of(ruleKey).values().stream().filter(RuleAlerts::isActive).toList();
     }
 
+    /// The alerts that a rule's results may continue.
+    ///
+    /// @param past whether to include those that only the ledger remembers
+    public List<KnownAlert> known(RuleGroup group, Rule rule, boolean past) {
+        Map<Fingerprint, RuleAlert> alerts = states.of(rule.key());
+        for (Fingerprint id : past ? ledger.alerts(rule.key()) : ledger.open(rule.key())) {
+            states.get(rule.key(), id).ifPresent(alert -> alerts.putIfAbsent(id, alert));
+        }
+        var known = new ArrayList<KnownAlert>(alerts.size());
+        alerts.forEach((id, alert) -> {
+            Instant until =
+                    group.isShadow()
+                            ? Instant.MIN
+                            : RuleAlerts.isFiring(alert) ? Instant.MAX : sentUntil(rule, id);
+            known.add(new KnownAlert(alert.labels(), alert.result(), alert.state(), until));
+        });
+        return known;
+    }
+
+    private Instant sentUntil(Rule rule, Fingerprint alert) {
+        Instant until = Instant.MIN;
+        for (LedgerEntry entry : ledger.of(rule.key(), alert)) {
+            until =
+                    Instants.later(
+                            until,
+                            entry.status() instanceof LedgerEntry.Closed closed
+                                    ? closed.end()
+                                    : Instant.MAX);
+        }
+        return until;
+    }
+
     /// The alerts that fire or are open at their receivers, each with the sample time at which it
     /// left the rule's result, or will if it is missing at `slot`.
     public Map<Labels, Long> openSince(RuleGroup group, Rule rule, Instant slot) {
@@ -76,6 +109,27 @@ public final class StoredAlerts {
         return open;
     }
 
+    /// Those of the alerts of [#openSince] that their receivers have got.
+    List<SilentInputs.OpenAlert> sent(Rule rule, Map<Labels, Long> open) {
+        var sent = new ArrayList<SilentInputs.OpenAlert>();
+        open.forEach((labels, left) -> {
+            Optional<RuleAlert> alert = states.get(rule.key(), labels.fingerprint());
+            for (LedgerEntry entry : ledger.of(rule.key(), labels.fingerprint())) {
+                if (entry.isOpen() && alert.isPresent()) {
+                    sent.add(
+                            new SilentInputs.OpenAlert(
+                                    labels, entry.start(), left, isKeptOpen(alert.get(), entry)));
+                }
+            }
+        });
+        return sent;
+    }
+
+    /// Whether an alert is open only because its source is silent.
+    private static boolean isKeptOpen(RuleAlert alert, LedgerEntry entry) {
+        return entry.status() instanceof LedgerEntry.Open && !RuleAlerts.isFiring(alert);
+    }
+
     private Optional<Instant> heldSince(String rule, Fingerprint alert) {
         return ledger.of(rule, alert).stream()
                 .flatMap(entry ->
@@ -96,13 +150,21 @@ public final class StoredAlerts {
         var late = new ArrayList<LateAlert>();
         for (Fingerprint id : ledger.alerts(ruleKey)) {
             states.get(ruleKey, id)
-                    .flatMap(alert -> late(alert.labels(), ledger.of(ruleKey, id).getLast()))
+                    .flatMap(alert -> late(alert, ledger.of(ruleKey, id).getLast()))
                     .ifPresent(late::add);
         }
         return late;
     }
 
-    private static Optional<LateAlert> late(Labels alert, LedgerEntry last) {
+    private static Optional<LateAlert> late(RuleAlert stored, LedgerEntry last) {
+        Labels alert = stored.labels();
+        if (isKeptOpen(stored, last)) {
+            Instant since =
+                    stored.state().orElse(null) instanceof AlertState.Resolved over
+                            ? over.resolvedAt()
+                            : last.updatedAt();
+            return Optional.of(new LateAlert(alert, LateAlert.Effect.HELD, since));
+        }
         return switch (last.status()) {
             case LedgerEntry.Held held ->
                     Optional.of(new LateAlert(alert, LateAlert.Effect.HELD, held.end()));
