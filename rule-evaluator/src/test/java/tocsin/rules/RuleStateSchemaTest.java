@@ -1,6 +1,5 @@
 package tocsin.rules;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -13,6 +12,7 @@ import tocsin.testkit.Draw;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 class RuleStateSchemaTest extends SchemaProperties<RuleAlertKey, RuleAlert> {
     RuleStateSchemaTest() {
@@ -48,7 +48,15 @@ class RuleStateSchemaTest extends SchemaProperties<RuleAlertKey, RuleAlert> {
 
     @Test
     void theLabelsOfAnAlertsResultReadBack() {
-        var alert = new RuleAlert(Labels.of("alertname", "A", "cluster", "eu"), Labels.of("alertname", "A"), Labels.EMPTY, 1, Optional.empty(), Optional.empty(), Instant.EPOCH);
+        var alert =
+                new RuleAlert(
+                        Labels.of("alertname", "A", "cluster", "eu"),
+                        Labels.of("alertname", "A"),
+                        Labels.EMPTY,
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Instant.EPOCH);
         assertThat(schema.values().decode(schema.values().encode(alert))).isEqualTo(alert);
     }
 

@@ -205,7 +205,9 @@ final class ExternalLabelsTest {
                         .collect(Collectors.joining(", ", " (", ")"));
         String matching = draw.oneOf(List.of("", "on" + labels, "ignoring" + labels));
         return switch (draw.intBetween(0, 9)) {
-case 8, 9 -> "(%s %s ignoring (state) max by (job, instance) (%s))".formatted(left, draw.oneOf(List.of("and", "unless", "or")), right);
+            case 8, 9 ->
+                    "(%s %s ignoring (state) max by (job, instance) (%s))"
+                            .formatted(left, draw.oneOf(List.of("and", "unless", "or")), right);
             case 0, 1, 2 ->
                     "%s %s%s (%s)"
                             .formatted(
