@@ -25,11 +25,18 @@ record Scraper(Path folder, Duration step, Exporter target, LoadBalancer balance
         return prometheus(name, scrapeConfig(name, "{}") + remoteWrite(name, "{}"));
     }
 
-    /// One replica of the HA pair. It sends at once, so that the failover timeout can be short.
+    /// One replica of the HA pair, with the Prometheus Operator's labels. It sends at once, so that
+    /// the failover timeout can be short.
     Daemon replica(String name) throws IOException {
         return prometheus(
                 name,
-                scrapeConfig(Exporter.PAIR, "{" + REPLICA_LABEL + ": " + name + "}")
+                scrapeConfig(
+                                Exporter.PAIR,
+                                "{prometheus: monitoring/main, "
+                                        + REPLICA_LABEL
+                                        + ": "
+                                        + name
+                                        + "}")
                         + remoteWrite(name, "{batch_send_deadline: 200ms}"));
     }
 

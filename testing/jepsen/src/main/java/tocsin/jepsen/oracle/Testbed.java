@@ -97,7 +97,6 @@ final class Testbed implements AutoCloseable {
                                 "--rules=" + rules,
                                 "--web.enable-otlp-receiver",
                                 "--query.lookback-delta=" + seconds(run.timing().lookback()),
-                                "--ha-tracker.replica-label=" + Scraper.REPLICA_LABEL,
                                 "--ha-tracker.failover-timeout=" + seconds(run.timing().steps(2))))
                 .with(run.flags());
     }

@@ -144,6 +144,19 @@ final class Guide implements AutoCloseable {
         return server.start();
     }
 
+    /// The start of the configuration of one replica, as the Prometheus Operator writes it. It
+    /// sends its alerts to the member.
+    String replica(int number) {
+        return """
+        global:
+          external_labels: {cluster: eu, prometheus: monitoring/main, prometheus_replica: prometheus-main-%d}
+        alerting:
+          alertmanagers: [{static_configs: [{targets: ['%s']}]}]
+          alert_relabel_configs: [{action: labeldrop, regex: prometheus_replica}]
+        """
+                .formatted(number, address);
+    }
+
     /// Saves `tocsin.yml`, and reloads the member.
     void reload(String settings) throws IOException {
         save("tocsin.yml", settings);

@@ -23,21 +23,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Follows the guide to moving rules with a real HA pair. Its files and commands are used as they
-/// are printed, except for their addresses.
+/// Follows the guide to moving rules through shadow mode, with a real HA pair. Its files and
+/// commands are used as they are printed, except for their addresses.
 @Tag("peers")
 @Tag("long")
 @Jvms(2)
 final class MovingRulesIT {
     private static final String DISKS =
-            "- {name: disks, rules: [{alert: DiskFull, expr: disk_used > 0.9}]}\n";
+            "- {name: disks, interval: 15s, rules: [{alert: DiskFull, expr: disk_used > 0.9}]}\n";
     private static final String QUEUES =
-            "- {name: queues, rules: [{alert: QueueLong, expr: queue_length > 100}]}\n";
+            "- {name: queues, interval: 15s, rules: [{alert: QueueLong, expr: queue_length >"
+                    + " 100}]}\n";
 
-    /// What the guide's `prometheus.yml` leaves out, and the mistake that its report shows.
+    /// The mistake that the guide's report shows.
+    private static final String MISTAKE =
+            ", write_relabel_configs: [{source_labels: [queue], regex: debug, action: drop}]}]";
+
     private static final String REST =
             """
-                  - {source_labels: [queue], regex: debug, action: drop}
             rule_files: [rules.yml]
             scrape_configs:
               - job_name: app
@@ -55,8 +58,8 @@ final class MovingRulesIT {
             sendTheSamples(guide);
 
             guide.save("rules/rules.yml", "groups:\n" + DISKS + QUEUES);
-            guide.reload(withPair(Guide.block("2. Start shadow mode", "yaml")));
-            List<String> console = Guide.block("3. Read the report", "console").lines().toList();
+            guide.reload(withPair(Guide.block("Compare first", "yaml")));
+            List<String> console = Guide.block("Read the report", "console").lines().toList();
             Waiting.until(
                     "the report is as printed",
                     Guide.TIMEOUT,
@@ -81,13 +84,13 @@ final class MovingRulesIT {
 
             String check =
                     Pattern.compile("`(tocsin shadow rules .*?)`")
-                            .matcher(Guide.section("4. Switch a group"))
+                            .matcher(Guide.section("Switch a group"))
                             .results()
                             .findFirst()
                             .orElseThrow()
                             .group(1);
             Commands.run(guide.command(check)).required();
-            guide.reload(withPair(Guide.block("4. Switch a group", "yaml")));
+            guide.reload(withPair(Guide.block("Switch a group", "yaml")));
             awaitMode(guide, "live");
             for (int i = 0; i < pair.size(); i++) {
                 guide.save("prometheus-" + i + "/rules.yml", "groups:\n" + QUEUES);
@@ -105,11 +108,12 @@ final class MovingRulesIT {
     private void sendTheSamples(Guide guide) throws IOException {
         expose(guide, 0.95);
         guide.save("tocsin.yml", "{}");
-        guide.start(Guide.block("1. Send the samples", "sh"));
+        guide.start("tocsin --config.file=alertmanager.yml --tocsin.config=tocsin.yml");
         String printed = guide.addressed(Guide.block("1. Send the samples", "yaml"));
         for (int i = 0; i < 2; i++) {
             String own =
-                    printed.replace("replica: '0'", "replica: '" + i + "'")
+                    guide.replica(i)
+                            + printed.replace("}]", MISTAKE)
                             + REST.formatted(guide.endpoints.address());
             pair.add(guide.prometheus("prometheus-" + i, "groups:\n" + DISKS + QUEUES, own));
         }
