@@ -48,6 +48,10 @@ final class SenderProblemsTest {
     private void twoSites(int members, String own) {
         site = new ProblemSite(members, ROUTES, own, rule("DiskFull", "full > 0"));
         site.scrape("us", "up");
+        if (own.equals("{}")) {
+            // One target without `cluster` makes all senders one source.
+            site.series.put(Labels.of("__name__", "up", "job", "stray", "instance", "a"), 1.0);
+        }
         scrapeEu();
         site.pass(4);
     }

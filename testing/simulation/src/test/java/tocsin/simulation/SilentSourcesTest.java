@@ -228,7 +228,7 @@ final class SilentSourcesTest {
     }
 
     @Test
-    void aSingleServerGetsTheAlertAndKeepsItsWatchdog() {
+    void aSingleServerGetsTheAlertAndEndsItsWatchdog() {
         intervals.put(Labels.of("__name__", "up", "job", "tocsin", "instance", "self"), 15);
         start(1, "{}");
         assertThat(news()).doesNotContain("+" + SILENT);
@@ -237,9 +237,9 @@ final class SilentSourcesTest {
         received.clear();
         intervals.remove(up("eu"));
         pass(240);
-        assertThat(news()).containsExactly("+" + SILENT);
+        assertThat(news()).containsExactly("+" + SILENT + " eu", "-Watchdog");
         reloadInTurn("evaluation: {source_timeout: 0s}");
-        assertThat(news()).containsExactly("-" + SILENT);
+        assertThat(news()).containsExactlyInAnyOrder("-" + SILENT + " eu", "+Watchdog");
     }
 
     @Test

@@ -11,6 +11,7 @@ import tocsin.problem.internal.ProblemKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The stored alerts about dead senders. One dead Prometheus can cause four kinds of problem, and
@@ -34,6 +35,20 @@ public record DeadSenders(List<Alert> alerts, Optional<String> teamLabel) {
                                                                 alert.labels())))
                         .toList(),
                 teamLabel);
+    }
+
+    /// The same without the lowered alarms that reach nobody, which try no urgent route.
+    DeadSenders unlessUnheard(Predicate<Labels> isHeard) {
+        return new DeadSenders(
+                alerts.stream()
+                        .filter(alert -> !isLoweredSilence(alert) || isHeard.test(alert.labels()))
+                        .toList(),
+                teamLabel);
+    }
+
+    private static boolean isLoweredSilence(Alert alert) {
+        return alert.name().equals(ProblemKind.SOURCE_SILENT.alarmName())
+                && alert.labels().has(AlarmLabels.COPY);
     }
 
     /// Whether one began soon after a sender's end, and has no label that contradicts the sender's.

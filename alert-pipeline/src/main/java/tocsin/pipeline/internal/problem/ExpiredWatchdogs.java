@@ -88,10 +88,16 @@ final class ExpiredWatchdogs implements Detector {
         }
         var reported =
                 DeadSenders.besides(
-                        ProblemKind.WATCHDOG_EXPIRED,
-                        parts.pipeline().views(),
-                        config.get().teamLabel());
+                                ProblemKind.WATCHDOG_EXPIRED,
+                                parts.pipeline().views(),
+                                config.get().teamLabel())
+                        .unlessUnheard(this::reachesIntegration);
         return open.stream().map(absence -> problem(absence, reported, now)).toList();
+    }
+
+    private boolean reachesIntegration(Labels alarm) {
+        return parts.pipeline().config().route().match(alarm).stream()
+                .anyMatch(route -> !parts.host().reach().discards(route.receiver()));
     }
 
     private List<Absence> open() {

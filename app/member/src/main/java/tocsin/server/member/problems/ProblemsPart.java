@@ -166,6 +166,7 @@ public final class ProblemsPart {
                 new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
                 unlessReportedByRules(new TeamProblems(with.config().teams(), with.quotas())),
                 unlessReportedByRules(_ -> with.sources().problems()),
+                with.sources()::mergingRules,
                 _ -> loop.ask(with.onCall()::problems).get());
     }
 

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.problem.internal.Absence;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.SourceSeries;
 import tocsin.rules.AlertSink;
@@ -75,22 +76,40 @@ final class SilentSourceAlerts {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
+    /// The labels of the alert about a source.
+    static Labels labelsOf(Labels source, boolean isWarning) {
+        Labels usual = AlarmLabels.of(ProblemKind.SOURCE_SILENT, source);
+        return isWarning
+                ? AlarmLabels.withSeverity(ProblemKind.SOURCE_SILENT, usual, "warning")
+                : usual;
+    }
+
+    /// Whether a stored alert was raised here, and is no copy for another route.
+    static boolean isOriginal(Alert stored) {
+        return stored.annotations().has(LAST_SAMPLE);
+    }
+
     /// The alert about a source.
     ///
     /// @param isExpected whether `expect` lists it, so that only a reload retires it
-    Alert of(Labels source, Optional<Instant> lastSample, boolean isExpected, Instant now) {
+    private Alert of(
+            Labels source,
+            Optional<Instant> lastSample,
+            boolean isExpected,
+            boolean isWarning,
+            Instant now) {
         String remedy =
                 isExpected
                         ? "If it is gone for good, remove it from expect in evaluation.per_source."
                         : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
         return new Alert(
-                source.with(Labels.ALERT_NAME, NAME).with("severity", "critical"),
+                labelsOf(source, isWarning),
                 Labels.of(
                         "summary",
                         summary(source, lastSample),
                         "description",
-                        "Rules cannot detect problems there, and firing alerts will resolve for"
-                                + " lack of samples. Check the Prometheus and its remote write. "
+                        "Rules cannot detect problems there, nor see that firing alerts have ended."
+                                + " Check the Prometheus and its remote write. "
                                 + remedy,
                         LAST_SAMPLE,
                         lastSample.map(SilentSourceAlerts::text).orElse("unknown")),
@@ -121,14 +140,17 @@ final class SilentSourceAlerts {
     }
 
     /// Continues an alert from before this member started.
-    void restore(Labels source, Alert stored) {
-        firing.put(
-                source,
-                stored.labelled(of(source, Optional.empty(), false, stored.startsAt()).labels()));
+    void restore(Labels source, boolean isWarning, Alert stored) {
+        firing.put(source, stored.labelled(labelsOf(source, isWarning)));
     }
 
-    /// Raises the alert, or keeps it firing.
-    void silent(Labels source, Optional<Instant> lastSample, boolean isExpected, Instant now) {
+    /// Raises the alert, or keeps it firing with the severity that it has.
+    void silent(
+            Labels source,
+            Optional<Instant> lastSample,
+            boolean isExpected,
+            boolean isWarning,
+            Instant now) {
         ending.remove(source);
         if (firing.containsKey(source)) {
             renew(source, RENEWAL, now);
@@ -138,7 +160,7 @@ final class SilentSourceAlerts {
             LOG.atWarn()
                     .addKeyValue("sender", SourceReport.nameOf(source))
                     .log("A source has stopped sending samples");
-            send(source, of(source, lastSample, isExpected, now));
+            send(source, of(source, lastSample, isExpected, isWarning, now));
         }
     }
 

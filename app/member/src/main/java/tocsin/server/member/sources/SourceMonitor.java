@@ -13,6 +13,7 @@ import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.internal.group.SourceDirectory.Liveness;
 import tocsin.rules.internal.group.SourceDirectory.Silence;
+import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.internal.time.RuleTiming;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.sources.SourceReport.State;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
 /// silences are reported. The alert goes on when the store has forgotten the source, until the
 /// source returns or is retired.
 ///
+/// Without `per_source`, the sources are [InferredSources]. Nobody has said that those must stay,
+/// so the alert is a warning while another source lives, and [PlannedEnds] raise none.
+///
 /// One thread calls [#check]; any may read the results.
 final class SourceMonitor {
     /// A longer time between two checks means that the process was paused.
@@ -51,6 +55,9 @@ final class SourceMonitor {
     /// Within this time, all members have removed the rules of a retired source.
     private static final Duration RETIREMENT = Duration.ofSeconds(90);
 
+    /// The longest time for which an alert waits to see whether other sources have died too.
+    private static final Duration DOUBT = Duration.ofSeconds(25);
+
     private static final int MAX_EXCLUDED = 50;
 
     private final LocalStore store;
@@ -58,6 +65,7 @@ final class SourceMonitor {
     private final Absences absences;
     private final Duration retained;
     private final SourceReaders readers;
+    private final PlannedEnds ends;
 
     /// Sources with fewer labels come first, so that theirs is the one alert about a server.
     private final Map<Labels, SourceActivity> followed =
@@ -85,10 +93,16 @@ final class SourceMonitor {
     record Situation(
             Configuration config,
             Sources.Found found,
+            Set<Labels> inferred,
             boolean isInMajority,
             long completeSince,
             BooleanSupplier peersAgree,
-            Instant now) {}
+            Instant now) {
+        /// Whether no setting tells sources apart.
+        boolean infersSources() {
+            return PerSource.split(config.settings().perSource()).isEmpty();
+        }
+    }
 
     record Status(
             State state,
@@ -108,6 +122,7 @@ final class SourceMonitor {
             Duration retention,
             ParserOptions syntax) {
         this.readers = new SourceReaders(store, syntax);
+        this.ends = new PlannedEnds(store);
         this.store = store;
         this.alerts = alerts;
         this.absences = absences;
@@ -234,8 +249,10 @@ final class SourceMonitor {
 
     private void follow(Situation at) {
         var wanted = new HashSet<>(at.found().files().keySet());
-        if (PerSource.split(at.config().settings().perSource()).isEmpty()) {
-            wanted.add(Labels.EMPTY);
+        if (at.infersSources()) {
+            wanted.addAll(at.inferred().isEmpty() ? Set.of(Labels.EMPTY) : at.inferred());
+            // An alert goes on when other labels come to tell sources apart.
+            reported().filter(InferredSources::mayBeInferred).forEach(wanted::add);
         }
         at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
         outlasting = reported().filter(source -> hasOutlastedItsSamples(source, at)).toList();
@@ -246,6 +263,8 @@ final class SourceMonitor {
             }
         });
         followed.keySet().retainAll(wanted);
+        readers.retain(wanted);
+        ends.retain(wanted);
         wanted.forEach(source ->
                 followed.computeIfAbsent(
                         source, _ -> new SourceActivity(store, source, at.now().toEpochMilli())));
@@ -314,12 +333,14 @@ final class SourceMonitor {
                 isExpected
                         ? Optional.empty()
                         : last.map(time -> SilentSourceAlerts.absence(source, time));
-        if (absence.isPresent() && absences.isRetired(absence.get())) {
+        if (absence.isPresent() && isRetired(absence.get(), at)) {
             return new Status(State.RETIRED, Liveness.DEAD, last, activity.delay());
         }
         Duration quiet =
                 Duration.between(Collections.max(List.of(activity.heardAt(), listeningSince)), now);
-        if (quiet.compareTo(timeout(activity, setting)) < 0) {
+        Others others = others(source, quiet, at);
+        Duration timeout = timeout(activity, setting);
+        if (quiet.compareTo(others == Others.QUIET ? timeout.plus(DOUBT) : timeout) < 0) {
             alerts.keep(source, now);
             return new Status(
                     alerts.isFiring(source) ? State.SILENT : State.WAITING,
@@ -328,8 +349,8 @@ final class SourceMonitor {
                     activity.delay());
         }
         boolean needsAlert = needsAlert(source, activity, last.orElse(now), at);
-        if (needsAlert) {
-            alerts.silent(source, last, isExpected, now);
+        if (needsAlert && !isReportedAsAnother(source, last.orElse(now), at)) {
+            alerts.silent(source, last, isExpected, others != Others.NONE, now);
             if (alerts.isFiring(source)) {
                 absence.ifPresent(absences::add);
             }
@@ -340,6 +361,86 @@ final class SourceMonitor {
                 isDead ? Liveness.DEAD : Liveness.UNKNOWN,
                 last,
                 activity.delay());
+    }
+
+    private boolean isRetired(Absence absence, Situation at) throws SourceException {
+        Labels source = absence.subject();
+        if (absences.isRetired(absence)) {
+            return true;
+        }
+        if (!at.infersSources()) {
+            return false;
+        }
+        for (Absence retired : absences.retired(ProblemKind.SOURCE_SILENT)) {
+            if (isSameEnd(source, absence.lastSeen(), retired.subject(), retired.lastSeen())) {
+                return true;
+            }
+        }
+        boolean isPlanned = !source.isEmpty() && hasEndedOnPurpose(source, absence.lastSeen(), at);
+        if (isPlanned && absent.containsKey(source)) {
+            absences.end(absence);
+        }
+        return isPlanned;
+    }
+
+    /// If the last server loses all its targets, its service discovery is more likely broken.
+    private boolean hasEndedOnPurpose(Labels source, Instant last, Situation at)
+            throws SourceException {
+        Instant later = last.plus(at.config().settings().sourceTimeout().shortest().dividedBy(2));
+        return switch (ends.of(source, last, at.now())) {
+            case UNEXPLAINED -> false;
+            case RENAMED -> true;
+            case REMOVED ->
+                    followed.values().stream()
+                            .flatMap(each -> each.lastSample().stream())
+                            .anyMatch(later::isBefore);
+        };
+    }
+
+    /// Whether an alert from when other labels told sources apart is about the same silence.
+    private boolean isReportedAsAnother(Labels source, Instant last, Situation at) {
+        if (!at.infersSources() || alerts.isFiring(source) || absent.containsKey(source)) {
+            return false;
+        }
+        for (Labels other : reported().toList()) {
+            Optional<Instant> otherLast = rememberedSample(other);
+            if (otherLast.isPresent() && isSameEnd(source, last, other, otherLast.get())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// An alert gives its last sample only to the second.
+    private static boolean isSameEnd(Labels source, Instant last, Labels other, Instant otherLast) {
+        return SourceGroups.mayHold(source, other) && otherLast.plusSeconds(1).isAfter(last);
+    }
+
+    /// What the other sources do while an inferred one is overdue.
+    private enum Others {
+        /// None lives, or a setting names the sources.
+        NONE,
+        /// One is not overdue yet, but may have stopped at the same time.
+        QUIET,
+        SENDING
+    }
+
+    private Others others(Labels source, Duration quiet, Situation at) throws SourceException {
+        Others found = Others.NONE;
+        if (!at.infersSources()) {
+            return found;
+        }
+        for (var each : followed.entrySet()) {
+            SourceActivity other = each.getValue();
+            if (!SourceGroups.mayHold(source, each.getKey())
+                    && !isOverdue(other, at.config().settings().sourceTimeout(), at.now())) {
+                if (other.heardAt().isAfter(at.now().minus(quiet.dividedBy(2)))) {
+                    return Others.SENDING;
+                }
+                found = Others.QUIET;
+            }
+        }
+        return found;
     }
 
     private static boolean isExpected(Labels source, Situation at) {

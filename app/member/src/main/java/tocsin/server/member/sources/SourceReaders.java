@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds out whether a live rule reads the samples of a source. Not thread-safe.
@@ -36,6 +37,11 @@ final class SourceReaders {
         this.syntax = syntax;
     }
 
+    /// Forgets all other sources.
+    void retain(Set<Labels> sources) {
+        answers.keySet().retainAll(sources);
+    }
+
     /// A rule that is copied for the source counts even if it reads no series. Blocks.
     boolean isRead(Labels source, Instant lastSample, SourceMonitor.Situation at)
             throws SourceException {
@@ -44,7 +50,6 @@ final class SourceReaders {
                         .filter(group ->
                                 at.config().own().storages().of(group).equals(Storages.LOCAL))
                         .toList();
-        answers.keySet().removeIf(each -> !each.isEmpty() && !at.found().files().containsKey(each));
         Answer answer = answers.get(source);
         if (answer == null
                 || !answer.lastSample().equals(lastSample)

@@ -8,11 +8,13 @@ import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterView;
 import tocsin.config.Storages;
+import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SourceProblem;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.problem.internal.Absences;
+import tocsin.problem.internal.AlarmLabels;
 import tocsin.problem.internal.Problem;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.promql.internal.ExporterLabels;
@@ -58,6 +60,8 @@ public final class SourcesPart {
     private final SilentSourceAlerts alerts;
     private final SourceMonitor monitor;
     private final SourceProblems problems;
+    private final InferredSources inferred;
+    private final MergedSources merged;
     private volatile Optional<Searched> searched = Optional.empty();
     private volatile Supplier<SourceReport> report = () -> SourceReport.NONE;
 
@@ -88,6 +92,8 @@ public final class SourcesPart {
                         settings.store().retention().shortestTime(),
                         settings.query().promql().syntax());
         problems = new SourceProblems(store);
+        inferred = new InferredSources(store);
+        merged = new MergedSources(store, settings.query().promql().syntax(), with.absences());
         with.store().sources().judgeBy(monitor::liveness, monitor::silences);
         new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());
     }
@@ -160,37 +166,49 @@ public final class SourcesPart {
                                                         Matcher.equal(
                                                                 Labels.ALERT_NAME,
                                                                 SilentSourceAlerts.NAME)))));
-        for (Alert alert : stored.join()) {
-            Stream.of(
-                            config.settings().perSource().stream()
-                                    .map(entry -> alert.labels().retain(entry.labels())),
-                            sources.found().files().keySet().stream(),
-                            Stream.of(Labels.EMPTY))
-                    .flatMap(candidates -> candidates)
-                    .filter(source ->
-                            alert.name().equals(SilentSourceAlerts.NAME)
-                                    && !alert.isResolved(now)
-                                    && RuleAlertSink.labelled(
-                                                    config.own(),
-                                                    List.of(
-                                                            alerts.of(
-                                                                    source,
-                                                                    Optional.empty(),
-                                                                    false,
-                                                                    now)))
-                                            .stream()
-                                            .anyMatch(sent -> sent.labels().equals(alert.labels())))
-                    .findFirst()
-                    .ifPresent(source -> alerts.restore(source, alert));
+        List<Alert> firing =
+                stored.join().stream()
+                        .filter(alert ->
+                                alert.name().equals(SilentSourceAlerts.NAME)
+                                        && !alert.isResolved(now))
+                        .toList();
+        for (Alert alert : firing) {
+            boolean isWarning = alert.labels().has(AlarmLabels.COPY);
+            if (isWarning && !SilentSourceAlerts.isOriginal(alert)) {
+                continue;
+            }
+            for (Labels source : possibleSources(alert.labels(), config)) {
+                Alert raised = alert.labelled(SilentSourceAlerts.labelsOf(source, isWarning));
+                if (RuleAlertSink.labelled(config.own(), List.of(raised)).stream()
+                        .anyMatch(sent -> sent.labels().equals(alert.labels()))) {
+                    alerts.restore(source, isWarning, alert);
+                    break;
+                }
+            }
         }
+    }
+
+    /// The likeliest come first. A label of the alert may also be one of `external_labels`.
+    private List<Labels> possibleSources(Labels alert, Configuration config) {
+        var all = new ArrayList<Labels>();
+        PerSource.split(config.settings().perSource())
+                .forEach(entry -> all.add(alert.retain(entry.labels())));
+        all.addAll(sources.found().files().keySet());
+        with.absences().open(ProblemKind.SOURCE_SILENT).forEach(each -> all.add(each.subject()));
+        all.add(Labels.EMPTY);
+        InferredSources.NAMES.forEach(name -> all.add(alert.retain(List.of(name))));
+        all.add(alert.retain(InferredSources.NAMES));
+        return all;
     }
 
     private void check(Searched last) {
         try {
+            inferred.search(with.coverage().completeSince(), environment.clock().instant());
             var situation =
                     new SourceMonitor.Situation(
                             last.config(),
                             last.found(),
+                            inferred.result().known(),
                             with.store().loop().ask(cluster::isInMajority).join(),
                             with.coverage().completeSince(),
                             () ->
@@ -237,7 +255,7 @@ public final class SourcesPart {
     }
 
     private static List<String> files(Labels source, Searched last) {
-        return source.isEmpty()
+        return PerSource.split(last.config().settings().perSource()).isEmpty()
                 ? last.config().rules().stream()
                         .filter(group ->
                                 last.config().own().storages().of(group).equals(Storages.LOCAL))
@@ -288,6 +306,23 @@ public final class SourcesPart {
                                                 + kind.label(),
                                         "`tocsin sources` has examples.")));
         return found;
+    }
+
+    /// The rules that merge sources although nobody has said that they should. Blocks. One thread
+    /// at a time.
+    public List<Problem> mergingRules(Instant now) throws SourceException {
+        Optional<Searched> last = searched;
+        if (last.isEmpty()) {
+            return List.of();
+        }
+        var silent = new HashSet<Labels>();
+        monitor.statuses()
+                .forEach((source, status) -> {
+                    if (status.state() == SourceReport.State.SILENT) {
+                        silent.add(source);
+                    }
+                });
+        return merged.find(last.get().config(), inferred.result(), silent, now).stream().toList();
     }
 
     /// The result of the last check.

@@ -3,6 +3,9 @@
 /// Each member derives the state of sources from its samples and its configuration. Only that a
 /// source is silent or retired is replicated, through `Absences`.
 ///
+/// Without `per_source`, `InferredSources` finds the sources, and `MergedSources` the rules that
+/// treat several as one. `Silences` tells the rules whose alerts to keep open.
+///
 /// A member reads each source's `up` every 5 s. A source is heard when its newest sample advances,
 /// so a slow clock or a steady lag is no silence. When `up` stops, any other series counts, except
 /// the results of rules and the members' own metrics.
@@ -49,7 +52,7 @@
 ///
 /// Each has its own metrics, whose label `rule_group` names the source.
 ///
-/// `SilentSourcesTest` runs this on whole members in virtual time.
+/// `SilentSourcesTest` and `InferredSourcesTest` run this on whole members in virtual time.
 @NullMarked
 package tocsin.server.member.sources;
 
