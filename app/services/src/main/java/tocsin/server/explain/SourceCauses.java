@@ -166,16 +166,17 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
     static Optional<Cause> ofWatchdog(
             RuleSource source, RuleGroupSpec copy, RuleSpec rule, Instant at) {
         Labels own = SourceGroups.sourceOf(copy);
-        if (own.isEmpty()
-                || Expressions.parse(rule.expression()).stream()
-                        .flatMap(Expressions::selectors)
-                        .findAny()
-                        .isPresent()) {
+        if (Expressions.parse(rule.expression()).stream()
+                .flatMap(Expressions::selectors)
+                .findAny()
+                .isPresent()) {
             return Optional.empty();
         }
         return source.sources().sources().stream()
                 .filter(each ->
-                        each.labels().equals(own)
+                        (own.isEmpty()
+                                        ? each.files().contains(copy.file())
+                                        : each.labels().equals(own))
                                 && each.lastSample().filter(at::isBefore).isEmpty())
                 .filter(each ->
                         each.state() == SourceReport.State.SILENT

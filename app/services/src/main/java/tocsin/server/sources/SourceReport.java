@@ -36,7 +36,7 @@ public record SourceReport(List<Source> sources, List<SourceProblem> problems) {
 
     /// One Prometheus, or one HA pair.
     ///
-    /// @param labels empty without `per_source`, when all senders are one source
+    /// @param labels empty if all senders are one source
     /// @param delay the age of its last sample when this member noticed it
     /// @param series the number of its series in memory
     /// @param files the rule files that run for it

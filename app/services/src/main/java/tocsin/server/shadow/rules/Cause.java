@@ -40,7 +40,6 @@ public record Cause(Reason reason, String detail) {
         INPUT_RULE,
         QUERY_ENGINE,
         TIMING,
-        WATCHDOG,
         UNKNOWN;
 
         public String label() {

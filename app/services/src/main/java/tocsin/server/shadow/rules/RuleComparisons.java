@@ -266,7 +266,6 @@ final class RuleComparisons {
                         .alert()
                         .ifPresent(ofRule::add);
             }
-            SetupCheck.watchdog(pair.ours().get(), round).ifPresent(ofRule::add);
         }
         rule.log.replace(Subject.RULE, ofRule, now);
         var unlisted = new EnumMap<Result, Integer>(Result.class);

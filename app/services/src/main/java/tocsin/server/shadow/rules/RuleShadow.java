@@ -289,7 +289,6 @@ public final class RuleShadow {
         var warnings =
                 new ArrayList<>(round.map(ComparisonEntry.Round::warnings).orElse(List.of()));
         SetupCheck.unattended(rules, query).ifPresent(warnings::addFirst);
-        SetupCheck.watchdogs(rules, query).ifPresent(warnings::add);
         round.map(last -> Duration.between(last.at(), loop.now()))
                 .filter(age -> age.compareTo(config.interval().multipliedBy(3).plus(OUTDATED)) > 0)
                 .ifPresent(age ->

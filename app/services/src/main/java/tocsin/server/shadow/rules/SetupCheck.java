@@ -2,11 +2,9 @@ package tocsin.server.shadow.rules;
 
 import tocsin.config.ShadowRules;
 import tocsin.labels.Labels;
-import tocsin.promql.ast.Expr;
 import tocsin.relabel.RelabelRule;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.internal.group.SourceGroups;
-import tocsin.server.explain.Expressions;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,9 +16,6 @@ import java.util.Set;
 /// Checks the configuration of both sides for what would lose or repeat pages during the move.
 final class SetupCheck {
     private static final int MAX_NAMES = 5;
-    private static final String WATCHDOG_REMEDY =
-            "Leave the rule in the server, or use evaluation.per_source, or make sure that"
-                    + " TocsinSourceSilent pages.";
 
     private SetupCheck() {}
 
@@ -77,56 +72,6 @@ final class SetupCheck {
                                 : !external.contains(step.terms().result().target())
                                         || !external.containsAll(step.terms().sources()))
                 .toList();
-    }
-
-    /// An alert that always fires ends with its server. In Tocsin it does so only under
-    /// `per_source`.
-    static Optional<Finding> watchdog(RulePair.Ours rule, Round round) {
-        if (!rule.name().alerting()
-                || !rule.source().isEmpty()
-                || !round.local().readsEmbeddedStore(rule.group().spec())
-                || Expressions.parse(rule.expression()).filter(SetupCheck::isConstant).isEmpty()
-                || rule.rule().alerts().isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                Finding.open(
-                        Finding.Subject.RULE,
-                        Labels.EMPTY,
-                        Finding.Result.UNDECIDED,
-                        new Cause(
-                                Cause.Reason.WATCHDOG,
-                                "It will keep firing in Tocsin when the server is dead. "
-                                        + WATCHDOG_REMEDY),
-                        round.now()));
-    }
-
-    private static boolean isConstant(Expr expr) {
-        return Expressions.selector(expr).isEmpty()
-                && !(expr instanceof Expr.Call call && call.arguments().isEmpty())
-                && Expressions.operands(expr).stream().allMatch(SetupCheck::isConstant);
-    }
-
-    /// Warns of the rules that [#watchdog] has found.
-    static Optional<String> watchdogs(Collection<ComparisonEntry.Rule> rules, RulesQuery query) {
-        List<String> found =
-                rules.stream()
-                        .filter(rule ->
-                                query.selects(rule.name())
-                                        && rule.findings().stream()
-                                                .anyMatch(each ->
-                                                        each.cause().reason()
-                                                                == Cause.Reason.WATCHDOG))
-                        .map(rule -> rule.name().rule())
-                        .sorted()
-                        .toList();
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        names(found)
-                                + " will keep firing in Tocsin when the server is dead, so no dead"
-                                + " man's switch will notice. "
-                                + WATCHDOG_REMEDY);
     }
 
     /// Warns of a server's groups that Tocsin evaluates only for other sources.

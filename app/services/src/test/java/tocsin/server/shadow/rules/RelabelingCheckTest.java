@@ -145,20 +145,4 @@ class RelabelingCheckTest {
                 .extracting(each -> each.reason() + " " + each.rules())
                 .containsExactly("dropped_by_remote_write 2", "alert_relabeling 1");
     }
-
-    @Test
-    void aWatchdogCausesAWarningUnlessItRunsForItsSource() {
-        Sides sides =
-                compared(
-                        "{alert: Watchdog, expr: vector(1)}",
-                        "global: {external_labels: {cluster: eu}}");
-        sides.fireHere(Labels.of("alertname", "Watchdog", "cluster", "eu"));
-        sides.pass(15);
-        RulesQuery all = RulesQuery.parse(_ -> null);
-        assertThat(SetupCheck.watchdogs(sides.published.values(), all).orElseThrow())
-                .contains("Watchdog", "per_source");
-        sides.sources = List.of(Labels.of("cluster", "eu"));
-        sides.pass(15);
-        assertThat(SetupCheck.watchdogs(sides.published.values(), all)).isEmpty();
-    }
 }
