@@ -120,6 +120,7 @@ import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.Forwarding;
+import tocsin.server.storages.RuleLinkQueries;
 import tocsin.server.storages.StoragesPart;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
@@ -467,7 +468,7 @@ record HttpRoutes(
                 ruleStatus(),
                 member.sources()::report,
                 new ReplayPage.Replaying(replays, making),
-                storages.consoleQueries().forRequests(),
+                new RuleLinkQueries(storages.consoleQueries(), ruleStatus()),
                 explainService(),
                 acks(),
                 routing()::visibleRoot,

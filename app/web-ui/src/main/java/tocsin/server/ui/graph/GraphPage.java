@@ -80,7 +80,12 @@ public final class GraphPage {
         String problem = "";
         try {
             if (!query.expr().isEmpty()) {
-                result = Optional.of(ResultView.run(query, queries.storage(query.storage()), now));
+                result =
+                        Optional.of(
+                                ResultView.run(
+                                        query,
+                                        queries.storageFor(query.storage(), query.expr()),
+                                        now));
             }
         } catch (IllegalArgumentException | QueryException e) {
             problem = String.valueOf(e.getMessage());

@@ -33,6 +33,11 @@ public interface Queries {
     /// @throws IllegalArgumentException if there is none
     Storage storage(String name);
 
+    /// The same as a rule with this expression sees it, if there is such a rule.
+    default Storage storageFor(String name, String expression) {
+        return storage(name);
+    }
+
     /// Evaluates queries on one storage.
     interface Storage {
         QueryResult instant(String query, Instant at);
