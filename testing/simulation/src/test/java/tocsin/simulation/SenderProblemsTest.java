@@ -356,7 +356,9 @@ final class SenderProblemsTest {
         site.series.clear();
         assertThat(site.pass(20)).containsExactly("chat +TocsinSourceSilent");
         site.reload(
-                ROUTES, "problems: {disable: [TocsinSourceSilent]}", rule("DiskFull", "full > 0"));
+                ROUTES,
+                "{external_labels: {region: west}, problems: {disable: [TocsinSourceSilent]}}",
+                rule("DiskFull", "full > 0"));
         assertThat(site.pass(21)).containsExactly("chat -TocsinSourceSilent");
     }
 }

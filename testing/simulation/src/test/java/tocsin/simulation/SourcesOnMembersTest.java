@@ -166,8 +166,9 @@ final class SourcesOnMembersTest {
         sent.clear();
         cluster.startAll();
         pass(5);
-        assertThat(fired()).containsExactlyInAnyOrder("Silent us", "TocsinSourceSilent us");
-        assertThat(resolved).doesNotContain("Silent us");
+        assertThat(fired())
+                .containsExactlyInAnyOrder("Few us", "Silent us", "TocsinSourceSilent us");
+        assertThat(resolved).doesNotContain("Few us", "Silent us");
     }
 
     @Test
