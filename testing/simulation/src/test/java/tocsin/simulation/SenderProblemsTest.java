@@ -48,6 +48,10 @@ final class SenderProblemsTest {
     private void twoSites(int members, String own) {
         site = new ProblemSite(members, ROUTES, own, rule("DiskFull", "full > 0"));
         site.scrape("us", "up");
+        if (own.equals("{}")) {
+            // One target without `cluster` makes all senders one source.
+            site.series.put(Labels.of("__name__", "up", "job", "stray", "instance", "a"), 1.0);
+        }
         scrapeEu();
         site.pass(4);
     }
@@ -352,7 +356,9 @@ final class SenderProblemsTest {
         site.series.clear();
         assertThat(site.pass(20)).containsExactly("chat +TocsinSourceSilent");
         site.reload(
-                ROUTES, "problems: {disable: [TocsinSourceSilent]}", rule("DiskFull", "full > 0"));
+                ROUTES,
+                "{external_labels: {region: west}, problems: {disable: [TocsinSourceSilent]}}",
+                rule("DiskFull", "full > 0"));
         assertThat(site.pass(21)).containsExactly("chat -TocsinSourceSilent");
     }
 }
