@@ -37,6 +37,10 @@ public final class NotificationLog {
     /// alerts in doubt, and their next blip would be notified.
     private static final Duration MIN_RETENTION = Duration.ofMinutes(65);
 
+    /// The key of receiver data that marks a notification which nobody got. Its value must differ
+    /// from that of the previous notification.
+    public static final String ONLY_RECORDED = "tocsin_only_recorded";
+
     private final ReplicatedMap<LogKey, SharedEntry> map;
     private final EventLoop loop;
     private final Duration retention;
@@ -153,16 +157,38 @@ public final class NotificationLog {
                 firing,
                 resolved,
                 needsResolution(basis, firing, resolved),
-                receiverData,
+                withoutEarlierMark(basis, receiverData),
                 Instant.EPOCH);
+    }
+
+    /// Integrations pass on the data of the previous notification.
+    private static Map<String, String> withoutEarlierMark(Basis basis, Map<String, String> data) {
+        String mark = data.get(ONLY_RECORDED);
+        if (mark == null
+                || !basis.last().flatMap(NotificationLog::markOf).equals(Optional.of(mark))) {
+            return data;
+        }
+        var others = new HashMap<>(data);
+        others.remove(ONLY_RECORDED);
+        return others;
+    }
+
+    private static Optional<String> markOf(LogEntry entry) {
+        return Optional.ofNullable(entry.receiverData().get(ONLY_RECORDED));
     }
 
     /// Records a notification that another system sent, unless this log has a later one. Further
     /// calls for the same notification add the alerts that have arrived since. A notification that
     /// contained none of the known alerts still replaces an older entry.
+    ///
+    /// An entry that is [#ONLY_RECORDED] is replaced whatever its time.
     public void inherit(LogKey key, LogEntry sent, Duration repeatInterval) {
         Basis basis = basis(key, Set.of());
         Optional<LogEntry> last = basis.last();
+        if (last.flatMap(NotificationLog::markOf).isPresent()) {
+            map.put(key, next(basis, sent, repeatInterval));
+            return;
+        }
         if ((last.isEmpty() && sent.firing().isEmpty() && sent.resolved().isEmpty())
                 || last.filter(own -> own.at().isAfter(sent.at())).isPresent()) {
             return;

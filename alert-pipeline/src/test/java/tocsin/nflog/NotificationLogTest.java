@@ -43,6 +43,35 @@ final class NotificationLogTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void anOlderInheritedNotificationReplacesOnlyOneThatNobodyGot(boolean sentSince, int notified) {
+        var loop = new SimLoop();
+        Duration repeat = Duration.ofHours(4);
+        var log =
+                new NotificationLog(
+                        new HomeReplication("a").open(new LogSchema(), loop), loop, repeat);
+        var key = new LogKey("group", "pager", "webhook", 0);
+        var older =
+                new LogEntry(
+                        loop.now(),
+                        Set.of(new Fingerprint(1)),
+                        Set.of(),
+                        Set.of(),
+                        Map.of(),
+                        loop.now().plus(repeat));
+        loop.advance(Duration.ofMinutes(1));
+        Set<Fingerprint> both = Set.of(new Fingerprint(1), new Fingerprint(2));
+        Map<String, String> mark = Map.of(NotificationLog.ONLY_RECORDED, "1");
+        log.record(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
+        if (sentSince) {
+            log.record(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
+        }
+        log.inherit(key, older, repeat);
+        assertThat(log.last(key).orElseThrow().awaited()).hasSize(notified);
+        assertThat(log.last(key).orElseThrow().receiverData()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource({"5000, 5000, 0", "50007, 50000, 7"})
     void resolutionsAreCarriedOverOrCounted(int pending, int carried, int expectedDropped) {
         var loop = new SimLoop();

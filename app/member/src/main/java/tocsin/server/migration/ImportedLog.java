@@ -10,6 +10,7 @@ import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,11 @@ import java.util.stream.Collectors;
 /// What Alertmanager has sent. Its log has only hashes of alerts, so entries wait here until the
 /// alerts arrive and can be copied to Tocsin's notification log. Confined to the pipeline's loop.
 public final class ImportedLog implements InheritedLog {
-    /// Covers the switch from shadow mode. Older notifications are in Tocsin's own log.
-    private static final Duration COPY_RETENTION = Duration.ofHours(1);
+    /// Covers the switch from shadow mode.
+    private static final Duration RESOLVED_RETENTION = Duration.ofHours(1);
+
+    /// Outlasts the five days after which Alertmanager, by default, repeats any notification.
+    private static final Duration FIRING_RETENTION = Duration.ofDays(7);
 
     private final ReplicatedMap<LogKey, ImportedEntry> map;
     private final EventLoop loop;
@@ -49,7 +53,22 @@ public final class ImportedLog implements InheritedLog {
                         hashes(firing),
                         hashes(resolved),
                         Map.of(),
-                        loop.now().plus(COPY_RETENTION)));
+                        loop.now().plus(firing.isEmpty() ? RESOLVED_RETENTION : FIRING_RETENTION)));
+    }
+
+    /// Records that Alertmanager has sent no more for a key than its copies show. Any copy replaces
+    /// the entry that stands for none.
+    public void addNothingFurther(LogKey key) {
+        Instant until = loop.now().plus(FIRING_RETENTION);
+        ImportedEntry known =
+                map.get(key)
+                        .orElse(
+                                new ImportedEntry(
+                                        Instant.EPOCH, Set.of(), Set.of(), Map.of(), until));
+        map.put(
+                key,
+                new ImportedEntry(
+                        known.at(), known.firing(), known.resolved(), known.receiverData(), until));
     }
 
     private static Set<Long> hashes(List<Labels> alerts) {

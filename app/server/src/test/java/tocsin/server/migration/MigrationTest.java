@@ -130,8 +130,28 @@ class MigrationTest {
             tocsin.fire("Both/1", "Muted/1", "Missing<b>/1", "Late/1");
             site.awaitFlushes(tocsin, "Canary");
             eventually(() ->
-                    assertThat(site.pages().stream().skip(3)).containsExactly("InBetween firing"));
+                    assertThat(site.pages().stream().skip(3))
+                            .containsExactlyInAnyOrder("InBetween firing", "Extra firing"));
             assertThat(tocsin.get("/shadow")).contains("Shadow mode is off");
+        }
+    }
+
+    @Test
+    void leavingShadowModeWithoutCopiesSendsOnlyWhatAlertmanagerLacked() throws Throwable {
+        try (var site = new Installation(root)) {
+            Endpoint old = site.alertmanager("old");
+            old.fire("Before/1");
+            eventually(() -> assertThat(site.pages()).containsExactly("Before firing"));
+            Endpoint tocsin = site.tocsin("new", "--shadow.alertmanager-url=" + old.url());
+            tocsin.fire("Before/1", "Extra/1");
+            eventually(() -> assertThat(report(tocsin, "0s", "extra")).contains("Before", "Extra"));
+
+            site.stop(tocsin);
+            site.stop(old);
+            site.tocsin(tocsin, "new", "");
+            eventually(() -> assertThat(site.pages()).contains("Extra firing"));
+            site.awaitFlushes(tocsin, "Canary");
+            assertThat(site.pages()).containsExactly("Before firing", "Extra firing");
         }
     }
 

@@ -50,7 +50,7 @@ class ShadowClusterTest {
             assertThat(b.get("/api/tocsin/v1/shadow")).contains("leaves all notifications to m0");
             eventually(() -> assertThat(paging.get("/")).contains("Mixed cluster", "m1, m2"));
             b.fire("A/1", "B/1", "C/1", "D/1", "E/1");
-            eventually(() -> assertThat(site.pages()).hasSize(5));
+            eventually(() -> assertThat(site.pages()).hasSize(6));
 
             site.stop(paging);
             c.fire("Held/1");
@@ -61,6 +61,7 @@ class ShadowClusterTest {
             eventually(() ->
                     assertThat(site.pages())
                             .containsOnly(
+                                    "Recorded firing",
                                     "A firing",
                                     "B firing",
                                     "C firing",

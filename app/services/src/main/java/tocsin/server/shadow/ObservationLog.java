@@ -5,8 +5,11 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.replica.ReplicatedMap;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +48,14 @@ final class ObservationLog {
             return CompletableFuture.completedFuture(null);
         }
         return map.put(UUID.randomUUID().toString(), observation);
+    }
+
+    /// When the oldest copy of Alertmanager's notifications to a receiver arrived.
+    Optional<Instant> firstCopyFor(String receiver) {
+        return all().stream()
+                .filter(each -> each.fromAlertmanager() && each.receiver().equals(receiver))
+                .map(Observation::at)
+                .min(Comparator.naturalOrder());
     }
 
     List<Observation> all() {

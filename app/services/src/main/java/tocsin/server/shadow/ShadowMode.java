@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
+import tocsin.nflog.NotificationLog;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
@@ -23,16 +24,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Replaces every notifier with one that only records. The rest of the pipeline runs unchanged, so
 /// its notification log is current when shadow mode ends. Methods block; do not call them on the
 /// loop.
+///
+/// The log's entries are marked as only recorded. After the switch, Alertmanager's last copy for
+/// the group replaces such an entry, so that what nobody got is sent. If there is no copy, the
+/// entry counts as sent unless there was a sign that Alertmanager did not send it.
 public final class ShadowMode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShadowMode.class);
 
@@ -40,6 +47,7 @@ public final class ShadowMode implements AutoCloseable {
     private final AlertPipeline pipeline;
     private final Supplier<Reach> reach;
     private final BiConsumer<LogKey, GroupNotification> sentByAlertmanager;
+    private final Consumer<LogKey> needsCopy;
     private final MemberModes modes;
     private final ObservationLog log;
     private final SilenceFollower follower;
@@ -49,6 +57,8 @@ public final class ShadowMode implements AutoCloseable {
     /// Starts following Alertmanager.
     ///
     /// @param sentByAlertmanager called on the loop for each integration that a copy applies to
+    /// @param needsCopy called on the loop for each integration whose recorded notification counts
+    ///   as sent only as far as copies show
     public ShadowMode(
             AlertmanagerClient client,
             EventLoop loop,
@@ -57,12 +67,14 @@ public final class ShadowMode implements AutoCloseable {
             MemberModes modes,
             ReplicatedMap<String, Observation> observations,
             BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
+            Consumer<LogKey> needsCopy,
             PrometheusRegistry registry) {
         this.loop = loop;
         this.pipeline = pipeline;
         this.reach = reach;
         this.modes = modes;
         this.sentByAlertmanager = sentByAlertmanager;
+        this.needsCopy = needsCopy;
         log = new ObservationLog(observations, registry);
         diagnosis = new RemoteDiagnosis(client);
         follower =
@@ -108,7 +120,7 @@ public final class ShadowMode implements AutoCloseable {
                                 @Override
                                 public Delivery send(Notification notification)
                                         throws InterruptedException {
-                                    return record(notification, isReported);
+                                    return record(notification, receiver, isReported);
                                 }
 
                                 @Override
@@ -122,7 +134,7 @@ public final class ShadowMode implements AutoCloseable {
 
     /// While Alertmanager is down, neither system pages. The notification then stays in the outbox,
     /// so that it is sent if shadow mode ends.
-    private Delivery record(Notification notification, boolean isReported)
+    private Delivery record(Notification notification, Receiver receiver, boolean isReported)
             throws InterruptedException {
         follower.refresh();
         Optional<String> problem = problem();
@@ -133,7 +145,14 @@ public final class ShadowMode implements AutoCloseable {
             GroupNotification sent = GroupNotification.of(notification);
             Observation observation =
                     Observation.of(false, Instant.now(), sent, diagnose(notification));
-            loop.surely(() -> log.add(observation));
+            loop.surely(() -> {
+                log.add(observation);
+                if (mayBeUnsent(notification, observation)) {
+                    receiver.integrations()
+                            .forEach(each ->
+                                    needsCopy.accept(each.key(sent.groupKey(), sent.receiver())));
+                }
+            });
             LOG.atInfo()
                     .addKeyValue("receiver", sent.receiver())
                     .addKeyValue("aggrGroup", sent.groupKey())
@@ -146,8 +165,24 @@ public final class ShadowMode implements AutoCloseable {
             return new Delivery.TryLater(
                     Duration.ZERO, Delivery.Reason.OTHER, "shadow mode: left to a paging member");
         }
-        return new Delivery.Delivered(
-                notification.receiverData(), "shadow mode: recorded, not sent");
+        var data = new HashMap<>(notification.receiverData());
+        data.put(NotificationLog.ONLY_RECORDED, Instant.now().toString());
+        return new Delivery.Delivered(data, "shadow mode: recorded, not sent");
+    }
+
+    /// An alert that Alertmanager has and routes alike may have been sent before copies began to
+    /// arrive, and a receiver may lack the webhook.
+    private boolean mayBeUnsent(Notification notification, Observation observation) {
+        if (observation.firing() == 0) {
+            return false;
+        }
+        if (!observation.diagnosis().isEmpty()) {
+            return true;
+        }
+        Optional<Instant> firstCopy = log.firstCopyFor(observation.receiver());
+        return firstCopy.isPresent()
+                && notification.alerts().stream()
+                        .anyMatch(alert -> alert.startsAt().isAfter(firstCopy.get()));
     }
 
     /// A cause in Alertmanager comes before a deliberate difference.

@@ -67,6 +67,7 @@ final class MigrationPart {
                             modes,
                             observations,
                             (key, copy) -> imported.add(key, copy.firing(), copy.resolved()),
+                            imported::addNothingFurther,
                             registry);
             shadow = Optional.of(environment.opened("shadow mode", mode));
         } else {
