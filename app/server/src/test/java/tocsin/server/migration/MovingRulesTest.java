@@ -117,10 +117,9 @@ class MovingRulesTest {
                                         "Quiet rule different dropped_by_remote_write",
                                         "Dropped rule different dropped_by_remote_write",
                                         "Dropped alert missing dropped_by_remote_write",
-                                        "Join rule different external_label",
                                         "Threshold rule different different_expression",
                                         "Threshold alert extra different_expression",
-                                        "Aggregated alert different external_label",
+                                        "Aggregated alert matching",
                                         "Patient rule different different_timer",
                                         "Patient alert extra different_timer",
                                         "cluster:queue_length:sum series different"

@@ -121,7 +121,8 @@ final class AlertComparison {
             episode.last = pair;
             episode.lastSeen = now;
             episode.firedHere |= pair.ourState() == State.FIRING;
-            episode.firedThere |= pair.theirState() == State.FIRING;
+            boolean awaitsSamples = awaitsSamples(pair);
+            episode.firedThere |= pair.theirState() == State.FIRING && !awaitsSamples;
             Optional<Finding> known = log.current(Subject.ALERT, key);
             if (pair.ourState() == pair.theirState()) {
                 agree(key, pair, episode, known);
@@ -129,7 +130,9 @@ final class AlertComparison {
             }
             // An inherited timer applies at the next evaluation.
             Instant since =
-                    inherits || episode.disagreesSince == null ? now : episode.disagreesSince;
+                    inherits || awaitsSamples || episode.disagreesSince == null
+                            ? now
+                            : episode.disagreesSince;
             episode.disagreesSince = since;
             if (now.isAfter(since.plus(grace))) {
                 differ(key, pair, episode, since, known);
@@ -145,10 +148,21 @@ final class AlertComparison {
             }
         }
 
+        private boolean awaitsSamples(AlertPair pair) {
+            Optional<RulePair.Theirs> theirs = pair.theirs().flatMap(AlertPair.Side::from);
+            return pair.ours().isEmpty()
+                    && theirs.isPresent()
+                    && round.targets(ours, theirs.get().server()).areAwaited();
+        }
+
         private void agree(Labels key, AlertPair pair, Episode episode, Optional<Finding> known) {
             episode.disagreesSince = null;
             episode.nextDiagnosis = Instant.MIN;
-            Labels own = pair.ours().getFirst().notified();
+            Server server = pair.theirs().flatMap(AlertPair.Side::from).orElseThrow().server();
+            Labels own =
+                    round.labelling(ours, server)
+                            .notified(pair.ours().getFirst().labels())
+                            .without(round.config().ignoredLabels());
             Labels theirs = pair.theirs().orElseThrow().notified();
             if (own.isEmpty() || theirs.isEmpty()) {
                 var cause =

@@ -2,6 +2,7 @@ package tocsin.server.shadow.rules;
 
 import static tocsin.server.explain.LiveData.print;
 
+import tocsin.labels.Labels;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
@@ -62,7 +63,10 @@ final class BrokenJoins {
         if (joins.isEmpty()) {
             return Optional.empty();
         }
-        for (String name : server.labelling().external().toMap().keySet()) {
+        // In a join, a series that lacks a constant label counts as having it.
+        Labels varying =
+                server.labelling().external().minus(round.targets(rule, server).constant());
+        for (String name : varying.toMap().keySet()) {
             Map<Expr.VectorSelector, Label> selectors = selectors(parts, name);
             for (Expr.Binary join : joins) {
                 Label left = label(join.left(), name, selectors);

@@ -106,6 +106,7 @@ final class InputDiagnosis {
     /// Why Tocsin lacks a series that the rule reads in the server; empty if it has all. This finds
     /// the rules that are quiet on both sides, but could fire only in the server.
     Optional<Cause> missingInput() throws IOException {
+        round.requireSamples(rule, server);
         return firstCause(this::missingInput);
     }
 

@@ -1,6 +1,7 @@
 package tocsin.server.shadow.rules;
 
 import tocsin.labels.Labels;
+import tocsin.labels.ReplicaLabels;
 import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
 import tocsin.yaml.Fields;
@@ -48,9 +49,11 @@ public record Labelling(
         return all.build();
     }
 
-    /// The labels with which an alert is sent; empty if it is dropped.
+    /// The labels with which an alert is sent, without a replica's; empty if it is dropped.
     Labels notified(Labels alert) {
-        return RelabelRule.apply(alertRelabeling, withExternal(alert)).orElse(Labels.EMPTY);
+        return RelabelRule.apply(alertRelabeling, withExternal(alert))
+                .orElse(Labels.EMPTY)
+                .without(ReplicaLabels.NAMES);
     }
 
     /// What each remote write makes of a series; empty if it drops it.
@@ -60,12 +63,12 @@ public record Labelling(
                 .toList();
     }
 
-    /// The external labels that tell the replicas of an HA pair apart: `__replica__`, and those
+    /// The external labels that tell the replicas of an HA pair apart: the default ones, and those
     /// that are removed from alerts so that the replicas' alerts are equal.
     Set<String> replicaLabels() {
         Labels sent = notified(Labels.of(Labels.ALERT_NAME, "any"));
-        return external.filter(
-                        name -> name.equals("__replica__") || (!sent.isEmpty() && !sent.has(name)))
+        return external.filter(name ->
+                        ReplicaLabels.NAMES.contains(name) || (!sent.isEmpty() && !sent.has(name)))
                 .toMap()
                 .keySet();
     }

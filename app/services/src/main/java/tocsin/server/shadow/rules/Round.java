@@ -3,11 +3,13 @@ package tocsin.server.shadow.rules;
 import tocsin.config.ShadowRules;
 import tocsin.config.internal.PerSource;
 import tocsin.labels.Labels;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.rules.promql.Selectors;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,8 @@ final class Round {
     /// The metrics that rules record, each with the sources for which its rule is known to differ.
     private final Map<String, Set<Labels>> recorded;
 
+    private final Map<List<Object>, SentTargets> targets = new HashMap<>();
+
     private int diagnoses;
 
     Round(ShadowRules config, LocalRules local, Instant now, Map<String, Set<Labels>> recorded) {
@@ -57,6 +61,46 @@ final class Round {
     /// Samples up to this time should have reached both sides.
     Instant settled() {
         return now.minus(config.tolerance());
+    }
+
+    /// A server's targets, as a rule's storage has them. Blocks the first time.
+    SentTargets targets(RulePair.Ours rule, Server server) {
+        RuleGroupSpec group = rule.group().spec();
+        List<Object> key =
+                List.of(
+                        server.name(),
+                        group.scope(),
+                        local.readsEmbeddedStore(group),
+                        rule.group().interval());
+        return targets.computeIfAbsent(
+                key,
+                _ -> {
+                    try {
+                        return SentTargets.of(this, rule, server);
+                    } catch (IOException _) {
+                        // The comparison's own queries report the failure.
+                        queryFailed();
+                        return SentTargets.UNKNOWN;
+                    }
+                });
+    }
+
+    /// Fails until a server's samples have arrived, which leaves the rule undecided.
+    void requireSamples(RulePair.Ours rule, Server server) throws IOException {
+        if (targets(rule, server).areAwaited()) {
+            throw new IOException(
+                    "the samples of %s have not arrived yet, or only just. If this lasts, check its remote_write."
+                            .formatted(server.name()));
+        }
+    }
+
+    /// Tocsin's labelling for a rule. Without `external_labels`, it has those of its only source.
+    Labelling labelling(RulePair.Ours rule, Server server) {
+        Labelling own = local.labelling();
+        return own.external().isEmpty()
+                ? new Labelling(
+                        targets(rule, server).constant(), own.alertRelabeling(), own.remoteWrites())
+                : own;
     }
 
     boolean isRecorded(String metric) {

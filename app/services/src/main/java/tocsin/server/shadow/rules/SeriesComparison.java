@@ -78,6 +78,7 @@ final class SeriesComparison {
 
     private void compare(RulePair.Theirs theirs) throws IOException {
         Server server = theirs.server();
+        round.requireSamples(ours, server);
         List<Series> stored = server.storage().query(recent(theirs.rule()), round.settled());
         long newest =
                 stored.stream()
@@ -90,7 +91,7 @@ final class SeriesComparison {
                         .filter(series -> isFor(server, series.labels()))
                         .toList();
         Map<Labels, Double> own =
-                recorded(result, ours.labels(), round.local().labelling(), server);
+                recorded(result, ours.labels(), round.labelling(ours, server), server);
         Map<Labels, Double> other =
                 recorded(
                         stored.stream()

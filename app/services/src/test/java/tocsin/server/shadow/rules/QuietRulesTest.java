@@ -42,6 +42,12 @@ class QuietRulesTest {
         return sides("", "{alert: A, expr: '" + expression + "'}");
     }
 
+    /// With a second site, `cluster` is not constant.
+    private static Sides withAnotherSite(Sides sides) {
+        sides.ours.add(UP.with("instance", "b").with("cluster", "us"), -900, 900, _ -> 1);
+        return sides;
+    }
+
     private static List<String> findings(Sides sides) {
         sides.pass(120);
         return sides.findings();
@@ -63,7 +69,7 @@ class QuietRulesTest {
                 "(up * on (instance) sum by (instance) (pool)) / up > 500"
             })
     void aJoinThatAnExternalLabelBreaksDiffers(String expression) {
-        Sides sides = alert(expression);
+        Sides sides = withAnotherSite(alert(expression));
         assertThat(findings(sides)).containsExactly("rule different external_label");
         assertThat(detail(sides)).contains("adds the label cluster");
     }
@@ -87,7 +93,7 @@ class QuietRulesTest {
 
     @Test
     void anAlertThatABrokenJoinLosesHasTheSameReason() {
-        Sides sides = alert(BUSY + " > 0.05");
+        Sides sides = withAnotherSite(alert(BUSY + " > 0.05"));
         sides.fireThere(Labels.of("alertname", "A", "instance", "a"));
         assertThat(findings(sides))
                 .containsExactlyInAnyOrder(
@@ -96,9 +102,9 @@ class QuietRulesTest {
 
     @Test
     void aRecordingRuleWithABrokenJoinDiffersWithOrWithoutAResult() {
-        assertThat(findings(sides("", "{record: r, expr: '" + BUSY + "'}")))
+        assertThat(findings(withAnotherSite(sides("", "{record: r, expr: '" + BUSY + "'}"))))
                 .containsExactly("series missing external_label");
-        assertThat(findings(sides("", "{record: r, expr: '" + BUSY + " > 0.8'}")))
+        assertThat(findings(withAnotherSite(sides("", "{record: r, expr: '" + BUSY + " > 0.8'}"))))
                 .containsExactly("rule different external_label");
     }
 
@@ -112,7 +118,8 @@ class QuietRulesTest {
         Labels recorded = Labels.of("__name__", "a:pool", "instance", "a");
         sides.ours.add(recorded, -900, 900, _ -> 100);
         sides.theirs.add(recorded, -900, 900, _ -> 100);
-        assertThat(findings(sides)).containsExactly("rule different external_label");
+        assertThat(findings(withAnotherSite(sides)))
+                .containsExactly("rule different external_label");
     }
 
     @ParameterizedTest

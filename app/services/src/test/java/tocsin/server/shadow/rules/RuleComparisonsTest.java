@@ -3,6 +3,8 @@ package tocsin.server.shadow.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
@@ -127,11 +129,41 @@ class RuleComparisonsTest {
     void aQuietRuleDiffersIfItsInputDoesNotArrive() {
         var sides = new Sides(DOWN);
         sides.theirs.add(UP, -600, 900, _ -> 1);
+        sides.ours.add(UP.with("instance", "other"), -600, 900, _ -> 1);
         sides.pass(60);
         assertThat(sides.findings()).containsExactly("rule different series_not_received");
         sides.ours.add(UP, 0, 900, _ -> 1);
         sides.pass(90);
         assertThat(sides.findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DOWN, SUM})
+    void aRuleIsUndecidedUntilTheServersSamplesHaveArrived(String rule) {
+        var sides = new Sides(rule);
+        sides.theirs.add(UP, -600, 900, _ -> 0);
+        sides.ours.add(UP, 300, 900, _ -> 0);
+        sides.fireThere(ALERT);
+        sides.pass(330);
+        assertThat(sides.rule(0).verdict()).isEqualTo(RulesReport.Verdict.UNDECIDED);
+        sides.fireHere(ALERT);
+        sides.pass(300);
+        assertThat(sides.rule(0).verdict()).isEqualTo(RulesReport.Verdict.MATCHES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DOWN, SUM})
+    void anOperatorsLabelsAreNoDifference(String rule) {
+        var sides = new Sides(rule);
+        sides.theirConfig(
+                "global: {external_labels: {prometheus: k8s, prometheus_replica: k8s-0}}");
+        sides.theirs.add(UP, -600, 900, _ -> 0);
+        sides.ours.add(UP.with("prometheus", "k8s"), -600, 900, _ -> 0);
+        sides.fireThere(ALERT);
+        sides.fireHere(ALERT);
+        sides.pass(120);
+        assertThat(sides.rule(0).verdict()).isEqualTo(RulesReport.Verdict.MATCHES);
+        assertThat(sides.rule(0).count(Finding.Result.MATCHING)).isOne();
     }
 
     @Test
@@ -158,6 +190,7 @@ class RuleComparisonsTest {
         var sides = new Sides("{record: r, expr: 'count(up{instance=\"a.b\"})'}");
         sides.theirConfig(
                 "remote_write: [{write_relabel_configs: [{action: labeldrop, regex: instance}]}]");
+        sides.ours.add(UP.without(Set.of("instance")), -600, 900, _ -> 1);
         sides.theirs.add(UP, -600, 900, _ -> 1);
         sides.pass(60);
         assertThat(sides.findings()).containsExactly("series missing relabeled_by_remote_write");

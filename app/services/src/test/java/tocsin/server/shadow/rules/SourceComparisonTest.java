@@ -98,6 +98,7 @@ class SourceComparisonTest {
         sides.theirConfig("global: {external_labels: {cluster: eu, env: prod}}");
         sides.theirs.add(UP, -900, 900, _ -> 1);
         sides.ours.add(UP.with("cluster", "eu").with("env", "prod"), -900, 900, _ -> 1);
+        sides.ours.add(UP.with("cluster", "eu").with("env", "test"), -900, 900, _ -> 1);
         assertThat(detail(sides)).contains("Adding env to the labels of evaluation.per_source");
     }
 }
