@@ -4,10 +4,12 @@ import tocsin.memory.MemoryBudget;
 import tocsin.quota.Quotas;
 import tocsin.replica.MapSchema;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The service behind [RuleManager], [RuleBench] and [RuleMaps]. It is loaded as a service
@@ -36,6 +38,10 @@ public interface RuleEngine {
                 List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow);
 
         void inherit(List<InheritedTimer> timers);
+
+        default void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
+            throw new UnsupportedOperationException("this engine cannot delay evaluations");
+        }
 
         void routingLoaded(long hash);
 

@@ -5,10 +5,12 @@ import tocsin.memory.MemoryBudget;
 import tocsin.quota.Quotas;
 import tocsin.replica.Replication;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Runs all rule groups and keeps their state across reloads. Methods may be called from any
@@ -102,6 +104,12 @@ public final class RuleManager {
     /// effect when this member next evaluates its rule.
     public void inherit(List<InheritedTimer> timers) {
         engine.inherit(timers);
+    }
+
+    /// Sets how long after its time a group on a remote storage is evaluated, so that the storage
+    /// has ingested that time's samples. The function must not block, and its results may change.
+    public void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
+        engine.awaitIngestion(delay);
     }
 
     /// The keys of the groups in each dependency cycle.

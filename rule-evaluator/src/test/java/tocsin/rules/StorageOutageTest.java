@@ -6,9 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 class StorageOutageTest {
@@ -47,6 +49,24 @@ class StorageOutageTest {
         pass(60);
         assertThat(recorded()).hasSize(24).isSorted().doesNotHaveDuplicates();
         assertThat(world.alerts).noneMatch(alert -> alert.isResolved(alert.updatedAt()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaitForIngestionNeverGoesBackInTime(boolean beginsWithARestart) {
+        List<Instant> starts = world.alerts.stream().map(Alert::startsAt).distinct().toList();
+        if (beginsWithARestart) {
+            world.restart();
+        }
+        world.manager.awaitIngestion(_ -> Duration.ofSeconds(45));
+        world.run(RULES);
+        pass(300);
+        assertThat(recorded()).isSorted();
+        assertThat(world.loop.now().toEpochMilli() - recorded().getLast())
+                .isBetween(45_000L, 75_000L);
+        int points = (int) ((recorded().getLast() - recorded().getFirst()) / 30_000) + 1;
+        assertCaughtUp(points);
+        assertThat(world.alerts.stream().map(Alert::startsAt).distinct()).isEqualTo(starts);
     }
 
     @Test

@@ -3,6 +3,7 @@ package tocsin.config.internal;
 import tocsin.config.TocsinFile;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.problem.internal.ProblemSettings;
+import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
@@ -49,6 +50,13 @@ public record Settings(
         return YamlReader.read(file.toString(), text, problems)
                 .map(top -> SettingsReader.read(file, top, problems))
                 .orElse(DEFAULTS);
+    }
+
+    /// Whether the file sets `evaluation.query_offset`, even to zero.
+    public boolean setsQueryOffset() {
+        return document instanceof YamlNode.Mapping top
+                && top.find("evaluation").orElse(null) instanceof YamlNode.Mapping evaluation
+                && Fields.of(evaluation, new Problems()).duration("query_offset").isPresent();
     }
 
     /// Returns a copy in which flags override the evaluation settings.

@@ -85,6 +85,7 @@ final class Setup {
                             query: {urls: [%1$s]}
                             write: {url: %1$s/api/v1/write}
                         storage: {rules: elsewhere}
+                        evaluation: {query_offset: 0s}
                         """
                                 .formatted(storage.url()));
         return List.of("--tocsin.config=" + file);

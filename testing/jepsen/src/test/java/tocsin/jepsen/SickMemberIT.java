@@ -175,6 +175,7 @@ final class SickMemberIT {
                 """
                 storages: [{name: central, query: {urls: ['%s']}}]
                 storage: {groups: [{group: 'remote*', storage: central}]}
+                evaluation: {query_offset: 0s}
                 """
                         .formatted(url));
     }

@@ -33,6 +33,7 @@ import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.Member;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
+import tocsin.server.member.rules.IngestionDelays;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RoutedStorages.Served;
 import tocsin.server.member.samples.QueryPart;
@@ -77,6 +78,7 @@ public final class StoragesPart {
     private final Network network;
     private final OutgoingResults outgoing;
     private final RoutedStorages rules;
+    private final IngestionDelays delays;
     private final Optional<RemoteQueries> prometheus;
 
     private final ConsoleQueries console = new ConsoleQueries();
@@ -88,7 +90,7 @@ public final class StoragesPart {
     private volatile SeriesSource source;
     private volatile Optional<Forwarding.Target> forwarding = Optional.empty();
 
-    private record Open(Storage as, Side side, Served served) {}
+    private record Open(Storage as, Side side, Served served, Optional<ScraperProbe> probe) {}
 
     /// The read side of a storage.
     ///
@@ -118,6 +120,7 @@ public final class StoragesPart {
         this.memory = memory;
         this.queries = member.queries();
         this.rules = member.rules().storages();
+        this.delays = member.rules().delays();
         this.localForApi =
                 new AttributedSeries(
                         new CoverageWarnings(store.store(), member.ingestion()), store.sources());
@@ -184,18 +187,41 @@ public final class StoragesPart {
             for (Storage each : storages.all()) {
                 Side side = fresh.get(each.name());
                 if (side != null) {
-                    open.put(each.name(), new Open(each, side, side.served().apply(sink(each))));
+                    open.put(
+                            each.name(),
+                            new Open(each, side, side.served().apply(sink(each)), probe(each)));
                     LOG.atInfo().addKeyValue("storage", each.name()).log("Storage opened");
                 }
             }
             open.values().removeIf(known -> !storages.all().contains(known.as()));
             route(storages);
+            var servers = new LinkedHashMap<String, IngestionDelays.Server>();
+            open.forEach((name, each) -> each.probe().ifPresent(probe -> servers.put(name, probe)));
+            delays.use(servers);
             var served = new LinkedHashMap<String, Served>();
             open.forEach((name, each) -> served.put(name, each.served()));
             return served;
         } finally {
             loading.unlock();
         }
+    }
+
+    /// Empty for a folder. Prometheus has no tenants, so a multi-tenant storage is not asked.
+    private Optional<ScraperProbe> probe(Storage storage) throws StartException {
+        return switch (storage.source()) {
+            case Source.Query query -> probe(storage, query.urls(), query.http());
+            case Source.Read read ->
+                    probe(storage, ScraperProbe.serversOfRead(read.urls()), read.http());
+            case Source.Folder _ -> Optional.empty();
+        };
+    }
+
+    private Optional<ScraperProbe> probe(Storage storage, List<URI> servers, HttpSettings http)
+            throws StartException {
+        return Optional.of(
+                new ScraperProbe(
+                        storage.multiTenant() ? List.of() : servers,
+                        transport(http, MemoryUse.QUERIES)));
     }
 
     private void route(Storages storages) {

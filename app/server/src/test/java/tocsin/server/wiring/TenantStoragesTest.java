@@ -122,6 +122,7 @@ class TenantStoragesTest {
                 scopes: {label: team, teams: {shop: {rule_files: [shop.yml]}, bank: {rule_files: [bank.yml]}}}
                 storages: [{name: remote, %s}]
                 storage: {api: %s, rules: remote}
+                evaluation: {query_offset: 0s}
                 alerting: {alertmanagers: [{multi_tenant: true, static_configs: [{targets: ['HOST']}]}]}
                 """
                         .formatted(storage, storage.contains("logsql") ? "local" : "remote")

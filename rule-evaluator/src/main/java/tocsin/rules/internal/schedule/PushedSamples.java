@@ -6,6 +6,7 @@ import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleAlertKey;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleManager;
 import tocsin.rules.internal.backlog.Arrivals;
 import tocsin.rules.internal.backlog.Backlogs;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -54,6 +56,7 @@ final class PushedSamples implements LateSamples {
     private final Arrivals arrivals;
     private final Rewinder rewinder;
     private final Isolation isolation;
+    private Function<RuleGroupSpec, Duration> ingestionDelay = _ -> Duration.ZERO;
     private boolean started;
     private boolean stopped;
 
@@ -106,10 +109,18 @@ final class PushedSamples implements LateSamples {
         }
     }
 
+    /// Sets the settle times of the groups whose samples are pushed to a remote storage.
+    void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
+        ingestionDelay = delay;
+    }
+
     /// How long a group's evaluations wait after their time.
     Duration settle(RuleGroup group) {
+        if (!group.readsPushedSamples()) {
+            return ingestionDelay.apply(group.spec());
+        }
         Duration left = settle.get().minus(group.queryOffset());
-        return group.readsPushedSamples() && left.isPositive() ? left : Duration.ZERO;
+        return left.isPositive() ? left : Duration.ZERO;
     }
 
     /// How long a group still waits after a restart; negative when it does not.

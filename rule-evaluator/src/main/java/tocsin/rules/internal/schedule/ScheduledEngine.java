@@ -31,6 +31,7 @@ import tocsin.rules.internal.replicated.GroupAssignments;
 import tocsin.rules.internal.replicated.GroupPlaceSchema;
 import tocsin.rules.internal.replicated.MemberStatusSchema;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Runs all rule groups and keeps their state across reloads. Methods may be called from any
@@ -249,6 +251,11 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     @Override
     public void inherit(List<InheritedTimer> timers) {
         context.loop().surely(() -> context.alerting().inherit(timers));
+    }
+
+    @Override
+    public void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
+        context.loop().surely(() -> shared.samples().awaitIngestion(delay));
     }
 
     private void replaceGroups(Map<String, RuleGroup> loaded) {

@@ -96,6 +96,7 @@ final class PrometheusClientsIT {
                           read: {urls: ["http://MOCK/read"]}
                           write: {url: "http://MOCK/write"}
                         storage: {rules: failing}
+                        evaluation: {query_offset: 0s}
                         """);
         var flags =
                 List.of(

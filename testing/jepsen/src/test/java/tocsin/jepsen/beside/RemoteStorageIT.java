@@ -294,7 +294,7 @@ final class RemoteStorageIT {
         Path own =
                 Files.writeString(
                         folder.resolve("tocsin.yml"),
-                        "rule_files: [rules.yml]\nevaluation: {interval: 2s}\n"
+                        "rule_files: [rules.yml]\nevaluation: {interval: 2s, query_offset: 0s}\n"
                                 + settings.replace("ADDRESS", address));
         Path routing =
                 Files.writeString(

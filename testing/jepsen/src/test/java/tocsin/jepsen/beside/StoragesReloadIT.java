@@ -87,7 +87,8 @@ class StoragesReloadIT {
             b.start();
             Waiting.until(
                     "it is ready", TIMEOUT, () -> Http.get(at(here, "/-/ready")).status() == 200);
-            String fast = "evaluation: {interval: 1s}\nself_scrape: {interval: 1s}\n";
+            String fast =
+                    "evaluation: {interval: 1s, query_offset: 0s}\nself_scrape: {interval: 1s}\n";
             configure(fast + "external_labels: {home: x}\n");
             awaitValue(here, "count(ALERTS{home='x'})", "1");
 

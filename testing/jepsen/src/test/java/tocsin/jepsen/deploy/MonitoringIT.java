@@ -60,7 +60,7 @@ class MonitoringIT {
         String settings =
                 """
                 self_scrape: {interval: 1s}
-                evaluation: {interval: 1s}
+                evaluation: {interval: 1s, query_offset: 0s}
                 scopes: {label: namespace, teams: {shop: {limits: {max_alerts: 10}}}}
                 storages: [{name: remote, query: {urls: ['%1$s']}, write: {url: '%1$s/api/v1/write'}}]
                 """

@@ -275,7 +275,7 @@ final class ReverseProxyIT {
                         folder.resolve("tocsin.yml"),
                         """
                         rule_files: [rules.yml]
-                        evaluation: {interval: 1s}
+                        evaluation: {interval: 1s, query_offset: 0s}
                         storages: [{name: central, query: {urls: ["https://proxy.test:%d"], timeout: 10s}}]
                         storage: {rules: central, api: local}
                         """

@@ -43,11 +43,13 @@ public final class RulesPart {
     private final RuleManager rules;
     private final RoutedStorages storages;
     private final String externalUrl;
+    private final IngestionDelays delays = new IngestionDelays();
 
     private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
         this.storages = storages;
         this.rules = rules;
         this.externalUrl = externalUrl;
+        rules.awaitIngestion(delays::of);
     }
 
     /// The components that rules use.
@@ -151,8 +153,14 @@ public final class RulesPart {
         Predicate<RuleGroupSpec> shadow =
                 group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
         RuleSettings settings = settings(loaded.own(), externalUrl);
-        rules.update(loaded.own().storages().withDefaults(groups, settings), settings, shadow)
-                .join();
+        List<RuleGroupSpec> complete = loaded.own().storages().withDefaults(groups, settings);
+        delays.use(loaded.settings(), complete);
+        rules.update(complete, settings, shadow).join();
+    }
+
+    /// The default offsets of groups on remote storages.
+    public IngestionDelays delays() {
+        return delays;
     }
 
     /// Replaces the `for` timers that are to be continued from another rule engine.
