@@ -32,7 +32,7 @@ final class ReplicationFlags {
             paramLabel = "LABEL",
             description =
                     "Label that tells the replicas of a Prometheus HA pair apart, besides"
-                            + " prometheus_replica and __replica__. Samples of one replica are"
+                            + " defaults such as prometheus_replica. Samples of one replica are"
                             + " stored, without this label.")
     String replicaLabel = "";
 
