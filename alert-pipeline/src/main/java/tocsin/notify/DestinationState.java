@@ -185,8 +185,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
                     health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
                     standing.failed(reason);
                 }
-                if (target.isPresent()
-                        && (pause.isPositive() || reason == Delivery.Reason.RATE_LIMITED)) {
+                if (target.isPresent() && pause.isPositive()) {
                     pauseTarget(target.get(), pause);
                     permit.throttled();
                 } else if (reason == Delivery.Reason.RATE_LIMITED && !pause.isPositive()) {

@@ -2,6 +2,7 @@ package tocsin.outbox.internal;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.duration.internal.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.internal.WaitingList.Position;
 import tocsin.ratelimit.internal.TokenBucket;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -21,15 +21,15 @@ import java.util.Set;
 import java.util.UUID;
 
 /// The queue of one destination, which is one integration of one receiver. A delivery needs a
-/// *permit* for each request. The queue grants permits within the rate limit, a `Retry-After` pause
-/// the [Pace] of a provider that throttles, and the concurrency limit. Confined to the pipeline's
-/// loop.
+/// *permit* for each request. The queue grants permits within the rate limit, a `Retry-After`
+/// pause, the [Pace] of a provider that throttles, and the concurrency limit. Confined to the
+/// pipeline's loop.
 ///
 /// A pause that only a peer was asked for may belong to that peer's gateway. It holds this member
 /// for [Owner#peerTimeout]. One request then shows whether it applies here too.
 ///
-/// Failure state belongs to a [Target]. A destination has one, or one for each URL if that is
-/// templated. The next permit goes to the first delivery whose target has room, in this order:
+/// Failure state and pace belong to a [Target]. A destination has one, or one for each URL if that
+/// is templated. The next permit goes to the first delivery whose target has room, in this order:
 ///
 /// 1. Groups with a firing alert go before groups that have resolved.
 /// 2. First attempts go before retries, but a retry is passed only three times in a row.
@@ -38,6 +38,10 @@ import java.util.UUID;
 /// A templated target gets a permit only while it holds fewer than are free, and the retries of all
 /// templated targets get at most half of the permits. Requests that hang therefore leave room for
 /// other targets, even before the first of them has failed.
+///
+/// A provider's limit may cover all of its URLs, and a URL with one delivery cannot show a rate. So
+/// once such a delivery is throttled, it moves to a target that it shares with others of its kind.
+/// A failure of that target sends them back to their own.
 ///
 /// Invariants: a delivery waits at most once; no more permits are out than the concurrency limit at
 /// the time of the last grant; a templated target exists only while a delivery refers to it.
@@ -64,6 +68,8 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// A `Retry-After` that extends a pause by less is not replicated again.
     private static final Duration PAUSE_RESOLUTION = Duration.ofSeconds(1);
 
+    private static final String SHARED_TARGET = "shared";
+
     private final EventLoop loop;
     private final Owner<V> owner;
     private final WaitingList<V> waiting = new WaitingList<>();
@@ -76,7 +82,6 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// The deliveries without a firing alert, whether or not they are waiting.
     private final Set<V> resolved = new HashSet<>();
 
-    private final Pace pace = new Pace();
     private QueueLimits limits;
     private @Nullable TokenBucket limiter;
     private Instant pausedUntil = Instant.EPOCH;
@@ -93,6 +98,10 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     private int retriesInFlight;
     private int retriesPassedInARow;
     private boolean serving;
+
+    /// The earliest time at which the pace admits a target that the last search has skipped.
+    private @Nullable Instant nextPaced;
+
     private EventLoop.@Nullable Timer timer;
 
     /// Connects a queue to its deliveries, its peers and its metrics.
@@ -170,7 +179,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     private void endPauses() {
         pausedUntil = Instant.EPOCH;
         doubtedUntil = Instant.EPOCH;
-        pace.reset();
+        allTargets().forEach(target -> target.pace().reset());
     }
 
     /// Applies a pause and an outage that a peer or an earlier process has reported. A member with
@@ -225,7 +234,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// @param templatedTarget the rendered URL, if it is templated. Only its hash is kept
     /// @param retry whether an attempt at this notification has failed
     public void enqueue(V delivery, Optional<String> templatedTarget, boolean retry) {
-        Target<V> target = templatedTarget.map(this::templatedTarget).orElse(fixedTarget);
+        Target<V> target = templatedTarget.map(url -> targetFor(delivery, url)).orElse(fixedTarget);
         target.attach();
         detach(delivery);
         targetOf.put(delivery, target);
@@ -258,8 +267,24 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         }
     }
 
-    private Target<V> templatedTarget(String url) {
+    private Target<V> targetFor(V delivery, String url) {
         String id = UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8)).toString();
+        Target<V> last = targetOf.get(delivery);
+        Target<V> shared = templatedTargets.get(SHARED_TARGET);
+        boolean wasShared = last != null && last.equals(shared);
+        boolean isThrottledAlone = last != null && last.id().equals(id) && last.isThrottledAlone();
+        if ((wasShared || isThrottledAlone) && (shared == null || !shared.hasFailures())) {
+            return templatedTarget(SHARED_TARGET);
+        }
+        Target<V> own = templatedTarget(id);
+        if (wasShared && own.isUnused()) {
+            // This keeps it from being shared again.
+            own.markDown();
+        }
+        return own;
+    }
+
+    private Target<V> templatedTarget(String id) {
         return templatedTargets.computeIfAbsent(id, _ -> new Target<>(id, limits.concurrency()));
     }
 
@@ -297,12 +322,17 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         try {
             boolean granted;
             do {
+                nextPaced = null;
                 granted =
                         inFlight < limits.concurrency()
                                 && !(isInDoubt() && probe != null)
                                 && (grantNext(Priority.FIRING, Priority.FIRING_RETRY)
                                         || grantNext(Priority.RESOLVED, Priority.RESOLVED_RETRY));
             } while (granted);
+            if (nextPaced != null) {
+                Duration delay = delay();
+                serveAfter(delay.isPositive() ? delay : Duration.between(loop.now(), nextPaced));
+            }
         } finally {
             serving = false;
             report();
@@ -332,7 +362,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     }
 
     /// Returns the first waiting delivery of a priority whose target has room. Only targets with a
-    /// request in flight are skipped, so the search is short.
+    /// request in flight or a throttled backlog are skipped, so the search is short.
     private Optional<Position<V>> next(Priority priority) {
         boolean retry = priority.isRetry();
         if (retry
@@ -345,7 +375,22 @@ public final class DestinationQueue<V extends QueuedDelivery> {
                 priority,
                 target ->
                         target.hasRoomFor(retry)
-                                && (target.equals(fixedTarget) || target.inFlight() < free));
+                                && (target.equals(fixedTarget) || target.inFlight() < free)
+                                && keepsPace(target));
+    }
+
+    /// Whether the pace of a target admits a request now. If not, it notes when it will.
+    private boolean keepsPace(Target<V> target) {
+        Instant now = loop.now();
+        Instant next = target.pace().next(now);
+        // The deliveries of other URLs must not wait behind those that get nothing through.
+        if (!next.isAfter(now) || (target.id().equals(SHARED_TARGET) && target.hasFailures())) {
+            return true;
+        }
+        if (nextPaced == null || next.isBefore(nextPaced)) {
+            nextPaced = next;
+        }
+        return false;
     }
 
     /// Grants one permit: to this delivery, or to several that are then sent as one message, a
@@ -385,13 +430,11 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         return digest;
     }
 
-    /// Returns how long the next request must wait for a pause, for [Owner#turn], for the pace or
-    /// for the rate limit.
+    /// Returns how long the next request must wait for a pause, for [Owner#turn] or for the rate
+    /// limit.
     private Duration delay() {
         Instant now = loop.now();
-        Instant until =
-                Collections.max(
-                        List.of(pausedUntil, owner.turn().orElse(pausedUntil), pace.next(now)));
+        Instant until = Instants.later(pausedUntil, owner.turn().orElse(pausedUntil));
         if (until.isAfter(now)) {
             return Duration.between(now, until);
         }
@@ -436,11 +479,13 @@ public final class DestinationQueue<V extends QueuedDelivery> {
     /// A permit that is counted as in flight from its creation.
     private final class Granted implements Permit {
         private final Target<V> target;
+        private final Pace pace;
         private final boolean retry;
         private final Instant start = loop.now();
 
         Granted(Target<V> target, boolean retry) {
             this.target = target;
+            this.pace = target.pace();
             this.retry = retry;
             target.started(retry);
             pace.started(start);
@@ -506,7 +551,7 @@ public final class DestinationQueue<V extends QueuedDelivery> {
         @Override
         public void overRate() {
             pace.refused(start, loop.now(), members());
-            if (equals(probe)) {
+            if (equals(probe) && target.equals(fixedTarget)) {
                 pause(doubtedUntil);
             }
             if (pace.isOutage(loop.now())) {

@@ -18,9 +18,10 @@ public interface Permit {
     /// @param pause how long the destination asked to be left alone
     void failed(Duration pause);
 
-    /// The destination is rate limited, and has not said for how long.
+    /// The target is rate limited, and has not said for how long.
     void overRate();
 
-    /// One target of a templated destination is rate limited, which does not count as a failure.
+    /// One target of a templated destination has asked for a pause, which does not count as a
+    /// failure.
     void throttled();
 }

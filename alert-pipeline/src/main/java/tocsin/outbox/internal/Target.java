@@ -4,14 +4,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The failure state of one target: a destination, or one URL of a templated destination. Each
-/// failure halves its concurrency limit and each success doubles it.
+/// The failure state and the [Pace] of one target: a destination, or one URL of a templated
+/// destination. Each failure halves its concurrency limit and each success doubles it.
 final class Target<V> {
     /// Consecutive failures after which a target counts as down.
     private static final int DOWN_AFTER_FAILURES = 3;
 
     private final String id;
     private final Set<V> backingOff = new LinkedHashSet<>();
+    private final Pace pace = new Pace();
     private int maxConcurrency;
     private int concurrency;
     private int failures;
@@ -31,6 +32,19 @@ final class Target<V> {
 
     int inFlight() {
         return inFlight;
+    }
+
+    Pace pace() {
+        return pace;
+    }
+
+    boolean hasFailures() {
+        return failures > 0;
+    }
+
+    /// Whether it is throttled, and has too few deliveries to find its own rate.
+    boolean isThrottledAlone() {
+        return deliveries == 1 && pace.isThrottled() && !hasFailures();
     }
 
     boolean isDown() {
