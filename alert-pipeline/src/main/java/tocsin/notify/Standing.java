@@ -62,11 +62,15 @@ final class Standing {
 
     /// Those of the members that go last.
     Set<String> last(List<String> members) {
+        if (!pauses.isAnyDown()) {
+            return Set.of();
+        }
         return members.stream().filter(this::isLast).collect(Collectors.toSet());
     }
 
     boolean isLast(String member) {
-        return pauses.of(address.ofMember(member)).filter(Pause::down).isPresent();
+        return pauses.isAnyDown()
+                && pauses.of(address.ofMember(member)).filter(Pause::down).isPresent();
     }
 
     private void mark(boolean isLast, Instant now) {

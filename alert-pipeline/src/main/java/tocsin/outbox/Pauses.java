@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -19,9 +21,26 @@ public final class Pauses {
     /// This member's pauses of targets, whose entries a peer may overwrite.
     private final Map<Place, Pause> ownTargets = new HashMap<>();
 
+    private final Set<Place> down = new HashSet<>();
+
     /// Wraps the recovered map.
     public Pauses(ReplicatedMap<Place, Pause> map) {
         this.map = map;
+        map.forEach((place, pause) -> index(place, pause.down()));
+        map.watch((place, _, after) -> index(place, after.filter(Pause::down).isPresent()));
+    }
+
+    private void index(Place place, boolean isDown) {
+        if (isDown) {
+            down.add(place);
+        } else {
+            down.remove(place);
+        }
+    }
+
+    /// Whether any entry is [down][Pause#down]. In a healthy cluster, none is.
+    public boolean isAnyDown() {
+        return !down.isEmpty();
     }
 
     /// Adds a listener for local and replicated changes.
