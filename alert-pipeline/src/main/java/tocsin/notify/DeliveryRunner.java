@@ -294,7 +294,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             case Effect.WriteLog(var sent, var result) -> writeLog(sent.selection(), result);
             case Effect.PersistPending(var selection) ->
                     store.persistPending(key, selection, state.retry());
-            case Effect.PersistFailure failure -> store.persistFailure(key, failure, state.retry());
+            case Effect.PersistFailure failure -> {
+                if (failure.dead() && !failure.selection().isAllResolved()) {
+                    destination.gaveUp();
+                }
+                store.persistFailure(key, failure, state.retry());
+            }
             case Effect.ClearEntry _ -> store.clearEntry(key, id -> pending.latest(id) != null);
             case Effect.Skip(var skip) -> pending.skipped(skip, integration);
             case Effect.StartFallback _ -> startFallback();
@@ -378,10 +383,6 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             return;
         }
         store.leases().beginSend(key);
-        if (followsRefusal()) {
-            // Escalations then wait for this request, however slow it is.
-            store.outbox().reopen(key);
-        }
         if (!leased.containsAll(send.selection().unsent())) {
             lease(send.selection().unsent());
         }

@@ -18,6 +18,9 @@ import java.util.Set;
 /// One destination on this member: its queue, policy and health, and its replicated pauses.
 /// Confined to the pipeline's loop.
 final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
+    /// A storm of dead letters is replicated at most this often.
+    private static final Duration GIVE_UP_RESOLUTION = Duration.ofSeconds(1);
+
     private final Place place;
     private final Sender sender;
     private final Pauses pauses;
@@ -137,9 +140,23 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         return pauses.of(address).filter(Pause::down).isPresent();
     }
 
-    /// Whether a member has reported a pause that ends after a time.
-    boolean isPaused(Instant at) {
-        return pauses.of(address).filter(pause -> pause.until().isAfter(at)).isPresent();
+    /// Reports to all members that this one has given up a notification. The key has no hash of the
+    /// settings, because a stale secret may be one of them.
+    void gaveUp() {
+        Optional<Instant> last = gaveUpAt(peers.self());
+        if (last.isEmpty() || last.get().until(now()).abs().compareTo(GIVE_UP_RESOLUTION) > 0) {
+            pauses.write(place.ofGivingUp(peers.self()), new Pause(now(), Instant.EPOCH, false));
+        }
+    }
+
+    /// Whether every ready member has given up a notification since a time.
+    boolean haveAllGivenUp(Instant since) {
+        return peers.telling().stream()
+                .allMatch(member -> gaveUpAt(member).filter(since::isBefore).isPresent());
+    }
+
+    private Optional<Instant> gaveUpAt(String member) {
+        return pauses.of(place.ofGivingUp(member)).map(Pause::at);
     }
 
     /// The remaining pause of one templated target, or zero.

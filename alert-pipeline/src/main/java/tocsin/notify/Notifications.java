@@ -166,7 +166,7 @@ public final class Notifications {
                                 targets,
                                 store,
                                 this::isDown,
-                                this::isPaused,
+                                this::haveAllGivenUp,
                                 this::reachedNobody));
         this.sender =
                 new Sender(
@@ -702,8 +702,8 @@ public final class Notifications {
         return queues.of(key).filter(DestinationState::isDown).isPresent();
     }
 
-    private boolean isPaused(LogKey key, Instant at) {
-        return queues.of(key).filter(destination -> destination.isPaused(at)).isPresent();
+    private boolean haveAllGivenUp(LogKey key, Instant since) {
+        return queues.of(key).filter(destination -> destination.haveAllGivenUp(since)).isPresent();
     }
 
     /// Whether a receiver, or one that it escalates to, has or may have seen an alert firing and

@@ -38,10 +38,6 @@ final class SendLeases {
     /// far behind; lower repeats them.
     private static final int PEER_TIMEOUTS_WHEN_SLOW = 8;
 
-    /// What the peers need to get the lease, send, and replicate the result. Higher delays the
-    /// fallback of a receiver that refuses everybody; lower wakes it for one member's secret.
-    private static final Duration TURNS = Duration.ofSeconds(5);
-
     private static final Duration LONGEST_WAIT_FOR_STATE = Duration.ofMinutes(5);
 
     private final ReplicatedMap<LogKey, Claim> map;
@@ -88,14 +84,9 @@ final class SendLeases {
         last = members;
     }
 
-    /// How long after a refusal every ready member has had its turn. Zero for one that is alone.
-    ///
-    /// @param isPaused whether one member's pause holds the others first
-    Duration allTurns(boolean isPaused) {
-        if (peers.telling().stream().noneMatch(this::isLivePeer)) {
-            return Duration.ZERO;
-        }
-        return isPaused ? TURNS.plus(timing.peerTimeout()) : TURNS;
+    /// Whether another member is ready to send.
+    boolean hasReadyPeer() {
+        return peers.telling().stream().anyMatch(this::isLivePeer);
     }
 
     /// Calls back when a peer takes, renews or releases a lease.

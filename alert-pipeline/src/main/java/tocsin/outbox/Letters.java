@@ -144,11 +144,6 @@ public final class Letters {
         close(key, State.SETTLED);
     }
 
-    /// Makes a dead letter pending again.
-    public void reopen(LogKey key) {
-        close(key, State.PENDING);
-    }
-
     /// Discards an entry, and returns whether there was one.
     public boolean drop(LogKey key) {
         return close(key, State.DROPPED);

@@ -32,6 +32,11 @@ public record Place(String receiver, String integration, int index) {
         return new Place(receiver, integration + "#member " + member, index);
     }
 
+    /// The key under which a member says when it last gave up a notification.
+    public Place ofGivingUp(String member) {
+        return new Place(receiver, integration + "#gave up " + member, index);
+    }
+
     /// The key under which a member says that a test message was delivered.
     public Place ofTest() {
         return new Place(receiver, integration + "#test", index);

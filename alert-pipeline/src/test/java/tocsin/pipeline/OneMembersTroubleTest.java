@@ -67,6 +67,12 @@ final class OneMembersTroubleTest {
                 .allMatch(each -> each.receiver().equals("ana") && each.second() <= seconds);
     }
 
+    private static void assertOnlyTheLeadIsPagedWithin(long seconds, List<Sent> pages) {
+        assertThat(pages)
+                .hasSize(GROUPS)
+                .allMatch(each -> each.receiver().equals("lead") && each.second() <= seconds);
+    }
+
     private boolean goesLast() {
         return onCall.first().pipeline.notifications().goesLast(ANA);
     }
@@ -89,13 +95,46 @@ final class OneMembersTroubleTest {
         assertOnlyAnaIsPagedWithin(26, incident());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aPeerThatBeginsItsRequestLateWakesNoBackup(int stale) {
+
+        for (int i = 0; i < stale; i++) {
+            troubles.put("m" + i, OnCallWorld.REFUSED);
+        }
+        start();
+        for (Member peer : onCall.members.subList(stale, 3)) {
+            world.loop.after(Duration.ofSeconds(29), () -> peer.pause(Duration.ofSeconds(26)));
+        }
+        assertOnlyAnaIsPagedWithin(25 + 16, incident());
+    }
+
+    @Test
+    void theFallbackWaitsTwoMinutesForAPeerThatCannotTry() {
+        refuseBesideAPausedGateway();
+        List<Sent> pages = incident();
+        assertOnlyTheLeadIsPagedWithin(120, pages);
+        assertThat(pages).allMatch(each -> each.second() == 120);
+    }
+
+    @Test
+    void theFallbackDoesNotWaitForAPeerThatHasLeft() {
+        refuseBesideAPausedGateway();
+        world.loop.after(Duration.ofSeconds(70), onCall.members.getLast()::kill);
+        assertOnlyTheLeadIsPagedWithin(45, incident());
+    }
+
+    private void refuseBesideAPausedGateway() {
+        troubles.putAll(
+                Map.of("m0", OnCallWorld.REFUSED, "m1", OnCallWorld.REFUSED, "m2", MAINTENANCE));
+        start();
+    }
+
     @Test
     void aSecretThatIsWrongEverywhereReachesTheFallbackInFiveSeconds() {
         List.of("m0", "m1", "m2").forEach(name -> troubles.put(name, OnCallWorld.REFUSED));
         start();
-        assertThat(incident())
-                .hasSize(GROUPS)
-                .allMatch(each -> each.receiver().equals("lead") && each.second() <= 5);
+        assertOnlyTheLeadIsPagedWithin(5, incident());
     }
 
     @ParameterizedTest
