@@ -21,6 +21,9 @@ import java.util.Map;
 final class CallSpacing {
     private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);
 
+    /// The time for a withdrawn or new reservation to reach the peers.
+    private static final Duration STEP_BACK = Duration.ofSeconds(1);
+
     private final String phone;
     private final Duration gap;
     private final Place own;
@@ -73,13 +76,20 @@ final class CallSpacing {
     }
 
     /// How long to step back because a peer has reserved the phone too; zero if none has.
-    Duration conflict() {
-        return reservations.entrySet().stream()
+    ///
+    /// @param followsRefusal whether a peer's call was refused. All other members then reserve at
+    ///   once, and an escalation waits for each of them, so they take their turns quickly
+    Duration conflict(boolean followsRefusal) {
+        boolean isReservedByPeer =
+                reservations.entrySet().stream()
                         .anyMatch(each ->
                                 !each.getKey().equals(own)
-                                        && each.getValue().until().isAfter(loop.now()))
-                ? rankDelay().plusSeconds(1)
-                : Duration.ZERO;
+                                        && each.getValue().until().isAfter(loop.now()));
+        if (!isReservedByPeer) {
+            return Duration.ZERO;
+        }
+        return STEP_BACK.plus(
+                followsRefusal ? STEP_BACK.multipliedBy(peers.rank(phone)) : rankDelay());
     }
 
     private Duration rankDelay() {

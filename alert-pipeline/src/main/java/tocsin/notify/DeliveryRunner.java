@@ -622,7 +622,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             return destination.targetPause(lastTarget.get());
         }
         boolean isAboutToSend = state.phase() instanceof DeliveryState.AcquiringLease;
-        return isAboutToSend ? destination.callConflict() : Duration.ZERO;
+        return isAboutToSend ? destination.callConflict(followsRefusal()) : Duration.ZERO;
     }
 
     @Override

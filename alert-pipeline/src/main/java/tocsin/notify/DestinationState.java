@@ -165,8 +165,8 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     }
 
     /// How long a call must step back for that of a peer, or zero.
-    Duration callConflict() {
-        return spacing.map(CallSpacing::conflict).orElse(Duration.ZERO);
+    Duration callConflict(boolean followsRefusal) {
+        return spacing.map(calls -> calls.conflict(followsRefusal)).orElse(Duration.ZERO);
     }
 
     /// Records the result of a request and returns its permit.

@@ -39,11 +39,11 @@ final class CallSpacingTest {
         a.reserve();
         b.reserve();
         loop.advance(Duration.ofSeconds(1));
-        assertThat(b.conflict()).isPositive();
+        assertThat(b.conflict(false)).isPositive();
 
         b.finish(false);
         loop.advance(Duration.ofSeconds(1));
-        assertThat(a.conflict()).isZero();
+        assertThat(a.conflict(false)).isZero();
         assertThat(b.turn()).isEqualTo(start.plusSeconds(60));
     }
 }

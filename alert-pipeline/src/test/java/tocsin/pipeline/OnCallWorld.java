@@ -146,8 +146,10 @@ final class OnCallWorld {
         return first().pipeline.unwrap(OnCallHost.class);
     }
 
+    /// Adds members.
     void start(int count) {
-        for (int i = 0; i < count; i++) {
+        int known = members.size();
+        for (int i = known; i < known + count; i++) {
             Member member = world.start("m" + i, config());
             OnCallHost host = member.pipeline.unwrap(OnCallHost.class);
             failures.put(
@@ -167,7 +169,7 @@ final class OnCallWorld {
             members.add(member);
         }
         reload();
-        members.forEach(member -> failures.get(member).start());
+        members.subList(known, members.size()).forEach(member -> failures.get(member).start());
     }
 
     void reload() {

@@ -98,7 +98,6 @@ final class OneMembersTroubleTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aPeerThatBeginsItsRequestLateWakesNoBackup(int stale) {
-
         for (int i = 0; i < stale; i++) {
             troubles.put("m" + i, OnCallWorld.REFUSED);
         }
@@ -122,6 +121,17 @@ final class OneMembersTroubleTest {
         refuseBesideAPausedGateway();
         world.loop.after(Duration.ofSeconds(70), onCall.members.getLast()::kill);
         assertOnlyTheLeadIsPagedWithin(45, incident());
+    }
+
+    @Test
+    void aMemberThatJoinsAfterTheRefusalsDoesNotRepeatTheFallback() {
+        onCall.failing.put("ana", OnCallWorld.REFUSED);
+        onCall.start(2);
+        onCall.fire("1");
+        world.advance(50);
+        onCall.start(1);
+        world.advance(600);
+        assertThat(onCall.sent()).containsExactly("35s lead");
     }
 
     private void refuseBesideAPausedGateway() {

@@ -67,6 +67,9 @@ final class PhonesTest {
     private int failures;
     private boolean sendResolved;
 
+    /// The members whose requests to `first` are refused.
+    private Set<String> refused = Set.of();
+
     private class Provider implements FollowUp {
         private final Optional<String> phone;
 
@@ -124,6 +127,9 @@ final class PhonesTest {
                 new Notifier() {
                     @Override
                     public Delivery send(Notification notification) {
+                        if (name.equals("first") && refused.contains(world.sender)) {
+                            return OnCallWorld.REFUSED;
+                        }
                         if (failures-- > 0) {
                             return new Delivery.TryLater(
                                     Duration.ZERO, Delivery.Reason.RATE_LIMITED, "429");
@@ -243,6 +249,30 @@ final class PhonesTest {
                                     .code())
                     .isEqualTo(state.label());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void aCallThatIsRefusedToAllMembersStartsTheNextStepInFiveSeconds(int groups) {
+        refused = Set.of("a", "b", "c");
+        world.peerStep = Duration.ofSeconds(15);
+        startThree();
+        IntStream.range(0, groups).forEach(i -> fire("Down" + i));
+        world.advance(300);
+
+        assertThat(sent).hasSize(groups).allMatch(line -> line.matches("1[6-9]s second 1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c", "a b", "a c", "b c"})
+    void aCallThatIsRefusedToSomeMembersIsMadeOnceByAnother(String stale) {
+        refused = Set.of(stale.split(" "));
+        world.peerStep = Duration.ofSeconds(15);
+        startThree();
+        fire("Down");
+        world.advance(300);
+
+        assertThat(sent).singleElement().asString().matches("1[1-5]s first 1");
     }
 
     @Test
