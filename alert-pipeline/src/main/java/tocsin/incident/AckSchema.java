@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
+import tocsin.replica.FingerprintCodec;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Versioned;
 
@@ -36,7 +37,7 @@ public final class AckSchema implements MapSchema<Fingerprint, Acknowledgement> 
 
     @Override
     public Codec<Fingerprint> keys() {
-        return new Keys();
+        return new FingerprintCodec();
     }
 
     @Override
@@ -62,21 +63,6 @@ public final class AckSchema implements MapSchema<Fingerprint, Acknowledgement> 
             return MapSchema.super.merge(a, b);
         }
         return order > 0 ? a : b;
-    }
-
-    private static final class Keys implements Codec<Fingerprint> {
-        @Override
-        public byte[] encode(Fingerprint alert) {
-            return new FieldWriter(VERSION).fixed(alert.bits()).bytes();
-        }
-
-        @Override
-        public Fingerprint decode(byte[] bytes) {
-            var fields = new FieldReader(bytes, VERSION);
-            var alert = new Fingerprint(fields.fixed());
-            fields.end();
-            return alert;
-        }
     }
 
     private static final class Values implements Codec<Acknowledgement> {

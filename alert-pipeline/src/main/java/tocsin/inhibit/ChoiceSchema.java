@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
+import tocsin.replica.FingerprintCodec;
 import tocsin.replica.MapSchema;
 
 import java.time.Instant;
@@ -26,7 +27,7 @@ public final class ChoiceSchema
 
     @Override
     public Codec<Fingerprint> keys() {
-        return new Keys();
+        return new FingerprintCodec();
     }
 
     @Override
@@ -59,20 +60,5 @@ public final class ChoiceSchema
         var value = new Choice(in.instant(), in.instant());
         in.end();
         return value;
-    }
-
-    private static final class Keys implements Codec<Fingerprint> {
-        @Override
-        public byte[] encode(Fingerprint key) {
-            return new FieldWriter(VERSION).fixed(key.bits()).bytes();
-        }
-
-        @Override
-        public Fingerprint decode(byte[] bytes) {
-            var in = new FieldReader(bytes, VERSION);
-            var key = new Fingerprint(in.fixed());
-            in.end();
-            return key;
-        }
     }
 }
