@@ -72,7 +72,7 @@ public final class CycleChoices {
     private Optional<Choice> choiceOf(Alert alert) {
         return map.get(alert.fingerprint())
                 .filter(choice ->
-                        (hasNoStart(alert) || !alert.startsAt().isAfter(choice.startsAt()))
+                        (alert.hasNoStart() || !alert.startsAt().isAfter(choice.startsAt()))
                                 && !alert.isResolved(choice.startsAt()));
     }
 
@@ -85,13 +85,8 @@ public final class CycleChoices {
                         .map(known -> known.expiresAt().plus(RENEW_INTERVAL).isBefore(expiry))
                         .orElseGet(() -> prospects.apply(chosen) != Prospect.UNDELIVERABLE);
         if (isDue) {
-            Instant start = hasNoStart(chosen) ? clock.instant() : chosen.startsAt();
+            Instant start = chosen.hasNoStart() ? clock.instant() : chosen.startsAt();
             var _ = map.put(chosen.fingerprint(), new Choice(start, expiry));
         }
-    }
-
-    /// An alert that is posted with only an end has that as its start, which each refresh moves.
-    private static boolean hasNoStart(Alert alert) {
-        return alert.startsAt().equals(alert.endsAt());
     }
 }

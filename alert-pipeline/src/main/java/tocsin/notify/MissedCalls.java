@@ -109,7 +109,7 @@ record MissedCalls(
                     return alert != null
                             && !alert.isResolved(store.loop().now())
                             && (!alert.startsAt().isAfter(receipt.newestStart())
-                                    || alert.startsAt().equals(alert.endsAt()))
+                                    || alert.hasNoStart())
                             && store.escalations().acks().of(alert).isEmpty();
                 })
                 .collect(Collectors.toSet());

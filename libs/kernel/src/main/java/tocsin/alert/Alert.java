@@ -83,6 +83,12 @@ public record Alert(
         return labels.get(Labels.ALERT_NAME);
     }
 
+    /// Whether it was posted with only an end. That is then its start too, and each refresh moves
+    /// it.
+    public boolean hasNoStart() {
+        return startsAt.equals(endsAt);
+    }
+
     /// Whether the alert has ended at `at`.
     public boolean isResolved(Instant at) {
         return !endsAt.isAfter(at);
