@@ -253,7 +253,9 @@ public final class AlertPipeline {
         late.onResumed(this::holdEnded);
         log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
-        this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
+        this.views =
+                new Views(
+                        loop, new Views.Parts(alerts, silences, dispatcher, mutes), this::current);
         this.metrics =
                 new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);

@@ -3,6 +3,7 @@ package tocsin.pipeline;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Mutes;
 import tocsin.inhibit.CycleChoices.Prospect;
+import tocsin.labels.Labels;
 import tocsin.notify.Notifications;
 import tocsin.oncall.internal.Reach;
 import tocsin.routing.Route;
@@ -22,8 +23,12 @@ record CurrentMutes(
         implements Mutes {
     @Override
     public boolean isSuppressed(Alert alert) {
-        return current.get().inhibitor().muting(alert.labels(), clock.instant()).isPresent()
-                || isSilenced(alert);
+        return isSuppressed(alert.labels(), clock.instant());
+    }
+
+    /// Whether an alert is inhibited or silenced.
+    boolean isSuppressed(Labels alert, Instant at) {
+        return current.get().inhibitor().muting(alert, at).isPresent() || isSilenced(alert, at);
     }
 
     @Override
@@ -42,10 +47,12 @@ record CurrentMutes(
             hasOpenRoute |=
                     isOpen(route, clock.instant()) && !reach.get().discards(route.receiver());
         }
-        return hasOpenRoute && !isSilenced(alert) ? Prospect.DELIVERABLE : Prospect.UNDELIVERABLE;
+        return hasOpenRoute && !isSilenced(alert.labels(), clock.instant())
+                ? Prospect.DELIVERABLE
+                : Prospect.UNDELIVERABLE;
     }
 
-    private boolean isSilenced(Alert alert) {
-        return !silences.muting(alert.labels(), clock.instant()).isEmpty();
+    private boolean isSilenced(Labels alert, Instant at) {
+        return !silences.muting(alert, at).isEmpty();
     }
 }

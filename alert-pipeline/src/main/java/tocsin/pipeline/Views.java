@@ -43,7 +43,7 @@ public final class Views {
     private final Map<List<String>, List<String>> equals = new HashMap<>();
 
     /// The state that is viewed.
-    record Parts(AlertStore alerts, Silences silences, Dispatcher dispatcher) {}
+    record Parts(AlertStore alerts, Silences silences, Dispatcher dispatcher, CurrentMutes mutes) {}
 
     /// The objects built from the current configuration.
     record Current(PipelineConfig config, Inhibitor inhibitor, Calendar calendar) {}
@@ -271,21 +271,18 @@ public final class Views {
     /// Whether an alert is silenced or inhibited, or the routes of its group are all closed.
     public boolean isMuted(Labels alert, String groupKey) {
         Instant now = loop.now();
-        Current rules = current.get();
-        if (rules.inhibitor().muting(alert, now).isPresent()
-                || !parts.silences().muting(alert, now).isEmpty()) {
+        if (parts.mutes().isSuppressed(alert, now)) {
             return true;
         }
         List<Route> routes =
-                rules.config().route().match(alert).stream()
+                current.get().config().route().match(alert).stream()
                         .filter(route ->
                                 route.possibleGroups(alert).stream()
                                         .map(route::groupKey)
                                         .anyMatch(groupKey::equals))
                         .toList();
         return !routes.isEmpty()
-                && routes.stream()
-                        .noneMatch(route -> rules.calendar().mutedBy(route, now).isEmpty());
+                && routes.stream().noneMatch(route -> parts.mutes().isOpen(route, now));
     }
 
     /// Whether the last flush of a group was brought forward, because a mute had ended.
@@ -296,13 +293,9 @@ public final class Views {
     /// The number of these alerts that are silenced or inhibited.
     int muted(List<Alert> alerts) {
         Instant now = loop.now();
-        Inhibitor inhibitor = current.get().inhibitor();
         int muted = 0;
         for (Alert alert : alerts) {
-            boolean isMuted =
-                    inhibitor.muting(alert.labels(), now).isPresent()
-                            || !parts.silences().muting(alert.labels(), now).isEmpty();
-            muted += isMuted ? 1 : 0;
+            muted += parts.mutes().isSuppressed(alert.labels(), now) ? 1 : 0;
         }
         return muted;
     }
