@@ -129,13 +129,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
     }
 
     private String path(Request request) {
-        return path(request, prefix);
-    }
-
-    /// The path below the route prefix; empty if it is outside.
-    static String path(Request request, String prefix) {
-        String path = Objects.requireNonNullElse(Request.getPathInContext(request), "");
-        return path.startsWith(prefix + "/") ? path.substring(prefix.length()) : "";
+        return RoutePrefix.pathBelow(prefix, request);
     }
 
     private boolean isCrossSite(Request request, String path) {

@@ -43,7 +43,7 @@ final class RebindingFilter extends Handler.Wrapper {
             if (foreign.isPresent()) {
                 security.countForbidden();
                 CrossSiteFilter.reject(
-                        CrossSiteFilter.path(request, prefix),
+                        RoutePrefix.pathBelow(prefix, request),
                         others.refusedName(foreign.get()),
                         response,
                         callback);
@@ -60,7 +60,7 @@ final class RebindingFilter extends Handler.Wrapper {
         if (origin == null && !isBrowser) {
             return false;
         }
-        String path = CrossSiteFilter.path(request, prefix);
+        String path = RoutePrefix.pathBelow(prefix, request);
         if (PROBES.matcher(path).matches() || (origin != null && others.allow(origin))) {
             return false;
         }

@@ -9,9 +9,9 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.URIUtil;
 
 import tocsin.server.http.Caller;
+import tocsin.server.http.RoutePrefix;
 import tocsin.server.http.RouteTokens;
 
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /// Refuses a wrong [route token][RouteTokens] in a request that no login has authenticated.
@@ -27,13 +27,13 @@ final class WrongTokenFilter extends Handler.Wrapper {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        String path = Objects.requireNonNullElse(Request.getPathInContext(request), "");
+        String path = RoutePrefix.pathBelow(prefix, request);
         if (request.getAttribute(Caller.ATTRIBUTE) == null
-                && path.startsWith(prefix + "/")
+                && !path.isEmpty()
                 && tokens.get()
                         .refuses(
                                 request.getMethod(),
-                                URIUtil.decodePath(path.substring(prefix.length())),
+                                URIUtil.decodePath(path),
                                 () -> PresentedTokens.of(request))) {
             response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"Tocsin\"");
             new Reply.Text(
