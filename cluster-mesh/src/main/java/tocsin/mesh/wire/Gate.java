@@ -196,7 +196,8 @@ final class Gate {
         dialled.remove(stream);
     }
 
-    /// Looks at the held connections again. Called every [#CHECK_INTERVAL].
+    /// Renews the known members that are still connected, looks at the held connections again, and
+    /// updates [#shutOut]. Called every [#CHECK_INTERVAL].
     void check() {
         dialled.forEach(this::remember);
         long now = System.nanoTime();

@@ -2,6 +2,8 @@ package tocsin.mesh.wire;
 
 import com.google.common.hash.Hashing;
 
+import tocsin.replica.Replication;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +21,7 @@ import java.util.random.RandomGenerator;
 /// may read.
 public final class KnownMembers {
     /// As long as a member may be absent and keep its state.
-    public static final Duration RETENTION = Duration.ofDays(5);
+    public static final Duration RETENTION = Replication.LONGEST_ABSENCE;
 
     /// A member without a key is known only by its name, which may be easy to guess. Higher gives
     /// an impostor longer; lower shuts out a member whose upgrade is slow.
