@@ -89,13 +89,6 @@ public final class Mesh implements Replication, AutoCloseable {
                 replicas.values().forEach(replica -> replica.loop().surely(replica::peersChanged)));
     }
 
-    /// @deprecated it does not show a restore; use [#restoredFrom]
-    @Deprecated
-    @Override
-    public boolean isFirstStart() {
-        return logs.lastAlive() == 0;
-    }
-
     @Override
     public Optional<Instant> restoredFrom() {
         return logs.restoredFrom();

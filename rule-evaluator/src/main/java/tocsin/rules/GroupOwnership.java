@@ -36,18 +36,10 @@ public interface GroupOwnership {
         return true;
     }
 
-    /// Whether this member's system clock is far from the majority's.
-    ///
-    /// @deprecated a wrong clock is one of several faults; use [#isFit]
-    @Deprecated
-    default boolean hasWrongClock() {
-        return false;
-    }
-
     /// False while this member has a fault that its peers lack. It then owns only the groups that
     /// no fit peer has.
     default boolean isFit() {
-        return !hasWrongClock();
+        return true;
     }
 
     /// Whether a peer keeps up with this member, and does not keep leaving and returning. An owner

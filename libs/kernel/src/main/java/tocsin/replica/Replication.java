@@ -17,14 +17,6 @@ public interface Replication {
     /// long, so that a returning member cannot undo them.
     Duration LONGEST_ABSENCE = Duration.ofDays(5);
 
-    /// Whether no process has run on this storage before.
-    ///
-    /// @deprecated it does not show a restore; use [#restoredFrom]
-    @Deprecated
-    default boolean isFirstStart() {
-        return false;
-    }
-
     /// When the backup was taken, if this storage has recently been restored from one.
     default Optional<Instant> restoredFrom() {
         return Optional.empty();
