@@ -7,7 +7,6 @@ import tocsin.config.internal.NamedList;
 import tocsin.config.internal.OnCallTemplates;
 import tocsin.config.internal.ReceiverReader;
 import tocsin.config.internal.RouteReader;
-import tocsin.config.internal.Settings;
 import tocsin.config.internal.TeamAccess;
 import tocsin.config.internal.TeamRoutesReader;
 import tocsin.config.internal.TemplateReader;
@@ -64,7 +63,7 @@ public final class AlertmanagerFile {
             Optional<TracingSettings> tracing,
             List<EventOutput> eventOutputs,
             ConfigSources sources,
-            Optional<FragmentReader> fragments) {
+            Optional<TeamRoutesReader> fragments) {
         /// Copies the lists.
         public Read {
             warnings = List.copyOf(warnings);
@@ -114,31 +113,11 @@ public final class AlertmanagerFile {
 
         /// Returns a copy with the delivery policies of `tocsin.yml`.
         public Read with(OutboxTerms terms) {
-            return with(pipeline.with(terms), fragments);
+            return with(pipeline.with(terms));
         }
 
         /// Returns a copy with other routes, receivers and inhibition rules.
         public Read with(PipelineConfig other) {
-            return with(other, fragments);
-        }
-
-        /// Returns a copy in which the tenants that a label names have groups of their own.
-        public Read withTenants(String label) {
-            return with(pipeline.withTenants(label), fragments);
-        }
-
-        /// Returns a copy that reads the routing of teams with the `scopes.allow` of a
-        /// `tocsin.yml`.
-        ///
-        /// @deprecated it parses the whole file for one setting, and does not report the file's
-        ///   errors
-        @Deprecated
-        public Read allowing(Path tocsinFile, String text) {
-            TeamAccess access = Settings.read(tocsinFile, text, new Problems()).teamAccess();
-            return with(pipeline, fragments.map(reader -> reader.allowing(access)));
-        }
-
-        private Read with(PipelineConfig other, Optional<FragmentReader> reader) {
             return new Read(
                     other,
                     printed,
@@ -148,7 +127,12 @@ public final class AlertmanagerFile {
                     tracing,
                     eventOutputs,
                     sources,
-                    reader);
+                    fragments);
+        }
+
+        /// Returns a copy in which the tenants that a label names have groups of their own.
+        public Read withTenants(String label) {
+            return with(pipeline.withTenants(label));
         }
 
         /// Returns a copy with the routing of teams before its own routes. Its own inhibition rules
@@ -265,14 +249,13 @@ public final class AlertmanagerFile {
                                 eventOutputs,
                                 document.sources(),
                                 Optional.of(
-                                        new FragmentReader(
-                                                new TeamRoutesReader(
-                                                        matchers,
-                                                        network,
-                                                        base,
-                                                        fields.node(),
-                                                        wording,
-                                                        TeamAccess.NONE)))));
+                                        new TeamRoutesReader(
+                                                matchers,
+                                                network,
+                                                base,
+                                                fields.node(),
+                                                wording,
+                                                TeamAccess.NONE))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

@@ -10,6 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.alert.Alert;
+import tocsin.config.internal.Settings;
+import tocsin.config.internal.TeamAccess;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
@@ -34,24 +37,24 @@ final class TeamAccessTest {
 
     private final Problems problems = new Problems();
 
-    @SuppressWarnings("deprecation") // The released method must keep working.
     private Optional<RoutingFragment> read(AlertmanagerFile server, String allow, String receiver) {
         String settings = "scopes: {label: team, allow: {%s}}".formatted(allow);
-        var _ = TocsinFile.read(FILE, settings, problems);
+        TeamAccess access = Settings.read(FILE, settings, problems).teamAccess();
         return server.read(
                         Path.of("am.yml"),
                         "{route: {receiver: a}, receivers: [{name: a}]}",
                         new Problems())
                 .orElseThrow()
-                .allowing(FILE, settings)
                 .fragments()
                 .orElseThrow()
+                .allowing(access)
                 .read(
                         new RoutingFragment.Source(
                                 "shop.yml", "shop/", Optional.of(Scope.of("team", "shop")), false),
                         "{route: {receiver: a}, receivers: [{name: a, %s}]}".formatted(receiver),
                         Map.of(),
-                        problems);
+                        problems)
+                .map(TeamRoutesReader.Read::routing);
     }
 
     @ParameterizedTest

@@ -206,7 +206,6 @@ class ArchitectureTest {
         assertThat(callers)
                 .containsExactlyInAnyOrder(
                         "PipelinePart.<init>",
-                        "TeamRoutesReader.of",
                         "VirtualPipeline.<init>",
                         "AlertPipeline.<init>",
                         "Notifications.<init>",

@@ -264,6 +264,6 @@ public final class TeamRoutesReader {
 
     /// The reader beside a configuration that was read from a text.
     public static TeamRoutesReader of(AlertmanagerFile.Read server) {
-        return server.fragments().orElseThrow().unwrap(TeamRoutesReader.class);
+        return server.fragments().orElseThrow();
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.RoutingFragment.Source;
 import tocsin.config.internal.OnCallTemplates;
+import tocsin.config.internal.TeamRoutesReader;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.TemplateWording;
 import tocsin.labels.Labels;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-class FragmentReaderTest {
+class TeamRoutesReaderTest {
     private static final String BASE =
             """
             global: {opsgenie_api_key: server-key, smtp_smarthost: 'mail:25', smtp_from: a@b}
@@ -54,7 +55,10 @@ class FragmentReaderTest {
     private RoutingFragment read(Source source, String text) {
         var problems = new Problems();
         Optional<RoutingFragment> read =
-                base.fragments().orElseThrow().read(source, text, Map.of(), problems);
+                base.fragments()
+                        .orElseThrow()
+                        .read(source, text, Map.of(), problems)
+                        .map(TeamRoutesReader.Read::routing);
         assertThat(problems.report()).isEmpty();
         return read.orElseThrow();
     }
@@ -232,7 +236,8 @@ class FragmentReaderTest {
                                         "b.txt",
                                         "{{ define \"b\" }}{{ end }}"),
                                 new Problems())
-                        .orElseThrow();
+                        .orElseThrow()
+                        .routing();
         assertThat(own.wording().templates().missing("{{ template \"a\" }}")).isEmpty();
         assertThat(own.wording().templates().missing("{{ template \"b\" }}")).isEmpty();
     }
@@ -246,9 +251,9 @@ class FragmentReaderTest {
                                 new Source("base", "m/base/", Optional.empty(), true),
                                 "{route: {receiver: a}, receivers: [{name: a, opsgenie_configs:"
                                         + " [{}]}]}",
-                                new Problems(),
-                                _ -> {})
-                        .orElseThrow();
+                                new Problems())
+                        .orElseThrow()
+                        .routing();
         var server = (TemplateWording) base.wording();
         assertThat(((OnCallTemplates) root.wording().templates()).templates())
                 .isSameAs(((OnCallTemplates) server.templates()).templates());
