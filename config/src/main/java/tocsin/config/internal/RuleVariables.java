@@ -28,11 +28,13 @@ import java.util.regex.Pattern;
 public final class RuleVariables {
     private static final Pattern VARIABLE = Pattern.compile("%\\{([a-zA-Z_][\\w.-]*+)}");
 
-    /// Set to any text, it turns the expansion off, for the server and all commands alike.
+    /// If this environment variable is not empty, it turns the expansion off, for the server and
+    /// all commands alike.
     private static final String OFF = "TOCSIN_NO_RULE_VARIABLES";
 
-    /// Lists further variables, with commas. It serves commands without a `tocsin.yml`, and a
-    /// rolling upgrade, in which older members would refuse the key.
+    /// This environment variable adds names to `rule_variables`, separated by commas. It serves
+    /// commands without a `tocsin.yml`, and a rolling upgrade, in which older members would refuse
+    /// that key.
     private static final String LISTED = "TOCSIN_RULE_VARIABLES";
 
     private static final String UNLISTED = "rule_variables in tocsin.yml does not list it";
@@ -177,7 +179,8 @@ public final class RuleVariables {
         return values;
     }
 
-    /// One without a value stays, with a warning, because to Prometheus it is valid text.
+    /// Replaces the variables in a text. A variable without a value stays, with a warning, because
+    /// to Prometheus it is valid text.
     private String expand(
             String file,
             String text,
