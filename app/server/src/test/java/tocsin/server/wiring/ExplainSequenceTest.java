@@ -48,11 +48,13 @@ class ExplainSequenceTest {
               group_interval: 1s
               routes:
               - {matchers: [alertname=Slow], receiver: slow}
+              - {matchers: [alertname=Broken], receiver: broken}
               - {matchers: [alertname=Link], group_interval: 8s}
               - {matchers: [team=heat], receiver: heat}
             receivers:
             - {name: chat, webhook_configs: [{url: HOOK/fast}]}
             - {name: heat, webhook_configs: [{url: HOOK/fast}]}
+            - {name: broken, webhook_configs: [{url: HOOK/broken}]}
             - {name: spare, webhook_configs: [{url: HOOK/fast}]}
             - {name: slow, webhook_configs: [{url: HOOK/slow, timeout: 1s}]}
             """;
@@ -66,6 +68,7 @@ class ExplainSequenceTest {
     @BeforeAll
     static void start() throws Exception {
         var slowRequests = new AtomicInteger();
+        var brokenRequests = new AtomicInteger();
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.setExecutor(THREADS);
         receiver.createContext(
@@ -77,7 +80,10 @@ class ExplainSequenceTest {
                                 && slowRequests.incrementAndGet() == 1) {
                             new CountDownLatch(1).await();
                         }
-                        exchange.sendResponseHeaders(200, -1);
+                        boolean fails =
+                                exchange.getRequestURI().getPath().equals("/broken")
+                                        && brokenRequests.incrementAndGet() == 1;
+                        exchange.sendResponseHeaders(fails ? 500 : 200, -1);
                     } catch (InterruptedException _) {
                         // The test is over.
                     }
@@ -137,7 +143,15 @@ class ExplainSequenceTest {
     void anAttemptWithoutAnAnswerMayBeADuplicate() throws IOException {
         fire("Slow");
         assertThat(await("Slow", "Sent to slow", "may have got duplicates"))
+                .contains("without an answer")
                 .doesNotContain("delayed");
+    }
+
+    @Test
+    void anAttemptThatEndedInAServerErrorMayBeADuplicate() throws IOException {
+        fire("Broken");
+        assertThat(await("Broken", "Sent to broken", "may have got duplicates"))
+                .contains("that ended in an error");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.internal.detail.Detail;
+import tocsin.notify.Delivery;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;
 
@@ -55,8 +56,8 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
         boolean wasAnswered =
                 doubtful.stream()
                         .filter(event -> event.receiver().equals(last.receiver()))
-                        .anyMatch(event ->
-                                DeliveryStats.Failure.of(event).cause().contains("status code"));
+                        .map(event -> DeliveryStats.Failure.of(event).reason())
+                        .anyMatch(Delivery.Reason.SERVER_ERROR.label()::equals);
         String clause =
                 "%s may have got duplicates: %s %s may have arrived"
                         .formatted(
