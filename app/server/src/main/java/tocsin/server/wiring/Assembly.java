@@ -192,7 +192,7 @@ public final class Assembly {
 
         var scraping = new SelfScraping(member.store());
         var loadedFiles = new LoadedFiles(options, reader, config);
-        var variables = new ClusterVariables(reader, member);
+        var variables = new ClusterVariables(reader, member, environment);
         var reloader =
                 new Reloader(
                         reader,

@@ -78,7 +78,7 @@ public final class MemberHealth {
     }
 
     /// Sets whether this member would give alerts wrong labels, because it lacks a variable.
-    public void setLacksVariable(boolean lacks) {
+    void setLacksVariable(boolean lacks) {
         lacksVariable = lacks;
     }
 
