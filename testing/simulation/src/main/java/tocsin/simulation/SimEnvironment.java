@@ -125,8 +125,9 @@ final class SimEnvironment implements Environment, Outputs {
     /// Delays a request. If the member crashes meanwhile, the request may still arrive.
     private void send(Runnable request) {
         sends++;
-        Duration way =
+        Duration usual =
                 Duration.ofMillis(1 + random.nextLong(cluster.receiver.maxLatency().toMillis()));
+        Duration way = cluster.setup.requestTimes.getOrDefault(name, usual);
         boolean hadLeft = random.nextBoolean();
         cluster.time.after(
                 way,

@@ -55,14 +55,17 @@ final class SimMember {
                 call(() -> {
                     var config =
                             new ActiveConfiguration(
-                                    setup.configuration, settings, environment.clock());
+                                    setup.ownConfigurations.getOrDefault(name, setup.configuration),
+                                    settings,
+                                    environment.clock());
                     setup.teamSources.accept(name, config.teams());
                     Member started = Member.open(settings, environment, config);
                     opened.complete(started);
+                    var preparation = setup.preparation.apply(started, environment);
                     started.awaitPeers();
                     listening = true;
                     setup.firstRequest.sendTo(started);
-                    started.start(storages, () -> {});
+                    started.start(storages, () -> {}, List.of(), preparation);
                     return started;
                 });
         cluster.time.settle();

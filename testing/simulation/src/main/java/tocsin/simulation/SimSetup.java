@@ -21,6 +21,7 @@ import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.member.Member;
+import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.rules.RoutedStorages;
@@ -65,6 +66,12 @@ final class SimSetup {
     private static final Configuration EMPTY = configuration(ONE_RECEIVER, "{}", "groups: []");
 
     Configuration configuration = EMPTY;
+
+    /// What a member, by name, reads in place of [#configuration] when it starts.
+    final Map<String, Configuration> ownConfigurations = new HashMap<>();
+
+    /// Opens what a member waits for once it has the state of its peers.
+    BiFunction<Member, SimEnvironment, MeshPart.Preparation> preparation = (_, _) -> _ -> {};
 
     /// The pipeline that a member, by name, runs for its routes.
     BiFunction<String, AlertmanagerFile.Read, PipelineConfig> notifiers =
@@ -126,6 +133,9 @@ final class SimSetup {
 
     /// By member, the result of its requests instead of a delivery through [#deliverTo].
     final Map<String, Delivery> troubles = new HashMap<>();
+
+    /// By member, how long its requests take instead of the receiver's latency.
+    final Map<String, Duration> requestTimes = new HashMap<>();
 
     /// Makes every integration deliver to a listener, which also gets the sending member's name.
     void deliverTo(BiConsumer<String, Notification> listener) {

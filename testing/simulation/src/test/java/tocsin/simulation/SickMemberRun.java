@@ -1,11 +1,15 @@
 package tocsin.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.health.MemberVariables;
 import tocsin.simulation.SimServices.Failure;
 import tocsin.simulation.SimServices.Way;
 
@@ -21,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -34,8 +39,15 @@ final class SickMemberRun {
     private static final Duration LENGTH = Duration.ofMinutes(16);
     private static final String ROUTES =
             """
-            route: {receiver: pager, group_by: ['...'], group_wait: 5s, group_interval: 30s}
-            receivers: [{name: pager, webhook_configs: [{url: 'http://pager'}]}]
+            route:
+              receiver: pager
+              group_by: ['...']
+              group_wait: 5s
+              group_interval: 30s
+              routes: [{receiver: chat, matchers: ['env!~"prod|"']}]
+            receivers:
+            - {name: pager, webhook_configs: [{url: 'http://pager'}]}
+            - {name: chat, webhook_configs: [{url: 'http://chat'}]}
             """;
     private static final String OWN =
             """
@@ -58,6 +70,12 @@ final class SickMemberRun {
     private static final Delivery PAUSED =
             new Delivery.TryLater(Duration.ofMinutes(10), Delivery.Reason.SERVER_ERROR, "503");
 
+    private static final Delivery TIMEOUT =
+            new Delivery.TryLater(
+                    Duration.ZERO, Delivery.Reason.CONTEXT_DEADLINE_EXCEEDED, "timed out", true);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
+    private static final String VARIABLE = "${TOCSIN_SIMULATED_STAGE}";
+
     enum Sickness {
         KILLED,
         FULL_DISK,
@@ -71,16 +89,20 @@ final class SickMemberRun {
         ALERTS_HANG,
         STALE_SECRET,
         PAUSED_GATEWAY,
+        HUNG_PROXY,
+        UNSET_VARIABLE,
         SENDS_NO_PACKETS
     }
 
     /// @param pages when the receiver got each incident as firing
+    /// @param misrouted the incidents that another receiver got
     /// @param forwarded when the external Alertmanager first did
     /// @param moves when each group changed its owner while all members had the fault, since its
     ///   start
     record Result(
             Set<String> incidents,
             Map<String, List<Instant>> pages,
+            Set<String> misrouted,
             Map<String, Instant> forwarded,
             Set<ProblemKind> problems,
             boolean victimHasGroupsAgain,
@@ -91,12 +113,15 @@ final class SickMemberRun {
     private final SimServices services;
     private final Set<String> incidents = new TreeSet<>();
     private final Map<String, List<Instant>> pages = new TreeMap<>();
+    private final Set<String> misrouted = new TreeSet<>();
+
+    /// Gives the configuration with further lines in `tocsin.yml`.
+    private final Function<String, Configuration> withOwn;
+
     private final Set<ProblemKind> problems = EnumSet.noneOf(ProblemKind.class);
 
     /// It outlasts the time that a member needs to find that its writes hang.
     private int shortestChainedSeconds = 150;
-
-    private Optional<Sickness> second = Optional.empty();
 
     private SickMemberRun(int seed) throws IOException {
         this(seed, false);
@@ -110,13 +135,19 @@ final class SickMemberRun {
                 IntStream.range(0, GROUPS)
                         .mapToObj(group -> RULES.formatted(group, group % 2 == 0 ? "15s" : "1m"))
                         .collect(Collectors.joining("", "groups:\n", hasArchive ? ARCHIVE : ""));
-        cluster.setup.configuration =
-                SimSetup.configuration(ROUTES, hasArchive ? withArchive(OWN) : OWN, rules);
+        String own = hasArchive ? withArchive(OWN) : OWN;
+        withOwn = more -> SimSetup.configuration(ROUTES, own + more, rules);
+        cluster.setup.configuration = withOwn.apply("");
         cluster.setup.deliverTo((_, sent) -> {
             Alert alert = sent.alerts().getFirst();
-            if (!alert.isResolved(sent.now()) && alert.labels().has("n")) {
-                pages.computeIfAbsent(alert.labels().get("n"), _ -> new ArrayList<>())
-                        .add(cluster.time.now());
+            if (alert.isResolved(sent.now()) || !alert.labels().has("n")) {
+                return;
+            }
+            String incident = alert.labels().get("n");
+            if (sent.receiver().equals("pager")) {
+                pages.computeIfAbsent(incident, _ -> new ArrayList<>()).add(cluster.time.now());
+            } else {
+                misrouted.add(incident);
             }
         });
         services = new SimServices(cluster);
@@ -135,30 +166,48 @@ final class SickMemberRun {
     }
 
     static Result ofOneBesideAnOutage(int seed, Sickness sickness) throws IOException {
-        return new SickMemberRun(seed, true).run(sickness, false);
+        return new SickMemberRun(seed, true).run(List.of(sickness), false);
     }
 
-    static Result ofOneWithTwo(int seed, Sickness one, Sickness other) throws IOException {
-        var run = new SickMemberRun(seed);
-        run.second = Optional.of(other);
-        return run.run(one, false);
-    }
-
-    static Result ofOne(int seed, Sickness sickness) throws IOException {
-        return new SickMemberRun(seed).run(sickness, false);
+    /// @param faults they begin together, in this order
+    static Result ofOne(int seed, List<Sickness> faults) throws IOException {
+        return new SickMemberRun(seed).run(faults, false);
     }
 
     static Result ofOneWithShortChainedIncidents(int seed, Sickness sickness) throws IOException {
         var run = new SickMemberRun(seed);
         run.shortestChainedSeconds = 35;
-        return run.run(sickness, false);
+        return run.run(List.of(sickness), false);
     }
 
     static Result ofAll(int seed, Sickness sickness) throws IOException {
-        return new SickMemberRun(seed).run(sickness, true);
+        return new SickMemberRun(seed).run(List.of(sickness), true);
     }
 
-    private Result run(Sickness sickness, boolean hitsAll) throws IOException {
+    /// Gives the alerts of rules a label from a variable, which a member has unless it has a
+    /// configuration of its own.
+    private void useVariable() {
+        cluster.setup.configuration = withOwn.apply("external_labels: {env: prod}");
+        cluster.setup.preparation =
+                (member, process) -> {
+                    boolean isSet = !cluster.setup.ownConfigurations.containsKey(process.name);
+                    return new MemberVariables(
+                                    member.mesh(),
+                                    member.health(),
+                                    member.pipeline().loop(),
+                                    process,
+                                    Map.of(
+                                            VARIABLE,
+                                            isSet ? Optional.of("prod") : Optional.empty()),
+                                    differing -> assertThat(differing).as("left as text").isEmpty())
+                            ::awaitCompared;
+                };
+    }
+
+    private Result run(List<Sickness> faults, boolean hitsAll) throws IOException {
+        if (faults.contains(Sickness.UNSET_VARIABLE)) {
+            useVariable();
+        }
         try (cluster;
                 services) {
             cluster.startAll();
@@ -168,9 +217,10 @@ final class SickMemberRun {
             Instant from = start.plusSeconds(90).plusMillis(random.nextLong(60_000));
             schedule(start, from, cluster.live().get(victim));
             List<String> victims = hitsAll ? cluster.names() : List.of(victim);
-            cluster.at(from, () -> victims.forEach(name -> inject(sickness, name)));
-            second.ifPresent(other -> cluster.at(from, () -> inject(other, victim)));
-            cluster.at(from.plus(FAULT), () -> heal(sickness, victims));
+            for (Sickness fault : faults) {
+                cluster.at(from, () -> victims.forEach(name -> inject(fault, name)));
+            }
+            cluster.at(from.plus(FAULT), () -> heal(faults, victims));
             cluster.time.advance(Duration.ofSeconds(80));
 
             Map<String, String> last = owners();
@@ -192,7 +242,13 @@ final class SickMemberRun {
             Map<String, Instant> forwarded = new TreeMap<>(services.forwarded);
             forwarded.keySet().retainAll(incidents);
             return new Result(
-                    incidents, pages, forwarded, problems, owners().containsValue(victim), moves);
+                    incidents,
+                    pages,
+                    misrouted,
+                    forwarded,
+                    problems,
+                    owners().containsValue(victim),
+                    moves);
         }
     }
 
@@ -259,6 +315,16 @@ final class SickMemberRun {
             case ALERTS_HANG -> services.cut(name, Way.ALERTS, Failure.HANGS);
             case STALE_SECRET -> cluster.setup.troubles.put(name, REFUSED);
             case PAUSED_GATEWAY -> cluster.setup.troubles.put(name, PAUSED);
+            case HUNG_PROXY -> {
+                cluster.setup.troubles.put(name, TIMEOUT);
+                cluster.setup.requestTimes.put(name, REQUEST_TIMEOUT);
+            }
+            case UNSET_VARIABLE -> {
+                cluster.setup.ownConfigurations.put(
+                        name, withOwn.apply("external_labels: {env: '%s'}".formatted(VARIABLE)));
+                cluster.crash(name);
+                cluster.start(name);
+            }
             case SENDS_NO_PACKETS ->
                     cluster.names().stream()
                             .filter(peer -> !peer.equals(name))
@@ -266,15 +332,19 @@ final class SickMemberRun {
         }
     }
 
-    private void heal(Sickness sickness, List<String> victims) {
+    private void heal(List<Sickness> faults, List<String> victims) {
         services.heal();
         cluster.setup.troubles.clear();
+        cluster.setup.requestTimes.clear();
         cluster.network.healAll();
         for (String name : victims) {
             cluster.disk(name).full(false);
             cluster.disk(name).stalled(false);
-            if (sickness == Sickness.WRONG_CLOCK) {
+            if (faults.contains(Sickness.WRONG_CLOCK)) {
                 cluster.live().get(name).loop().skew(Duration.ZERO);
+            }
+            if (cluster.setup.ownConfigurations.remove(name) != null) {
+                cluster.crash(name);
             }
         }
         cluster.startAll();

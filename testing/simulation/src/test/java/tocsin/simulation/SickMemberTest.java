@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,9 +18,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A member that lives and cannot work costs no more pages than one that was killed.
 @Tag("long")
@@ -28,8 +32,8 @@ final class SickMemberTest {
     private static final int FIRST_SEED = Integer.getInteger("tocsin.sick.first", 0);
     private static final Duration ALLOWED_DELAY = Duration.ofMinutes(2);
 
-    /// Members that all have the same wrong clock agree with each other, and no page gets past a
-    /// receiver that refuses all.
+    /// Members that all have the same wrong clock agree with each other, and no page reaches a
+    /// receiver to which no member has a way or a route.
     private static final List<Sickness> OF_ALL =
             List.copyOf(
                     EnumSet.complementOf(
@@ -38,30 +42,63 @@ final class SickMemberTest {
                                     Sickness.WRONG_CLOCK,
                                     Sickness.STALE_SECRET,
                                     Sickness.PAUSED_GATEWAY,
+                                    Sickness.HUNG_PROXY,
+                                    Sickness.UNSET_VARIABLE,
                                     Sickness.SENDS_NO_PACKETS)));
 
-    static IntStream seeds() {
+    /// The kinds to compare with a dead member. A pattern in the property `tocsin.sick.kinds`
+    /// selects some.
+    private static final Set<Sickness> OF_ONE =
+            EnumSet.complementOf(EnumSet.of(Sickness.KILLED, Sickness.SENDS_NO_PACKETS));
+
+    /// A run takes seconds, so the tests share its result.
+    private static final Map<Run, SickMemberRun.Result> RESULTS = new HashMap<>();
+
+    private record Run(int seed, List<Sickness> faults) {}
+
+    private static SickMemberRun.Result ofOne(int seed, Sickness... faults) throws IOException {
+        var run = new Run(seed, List.of(faults));
+        if (!RESULTS.containsKey(run)) {
+            RESULTS.put(run, SickMemberRun.ofOne(seed, run.faults()));
+        }
+        return RESULTS.get(run);
+    }
+
+    private static IntStream seeds() {
         return IntStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void aSickMemberCostsNoMoreThanADeadOne(int seed) throws IOException {
-        SickMemberRun.Result dead = SickMemberRun.ofOne(seed, Sickness.KILLED);
-        assertThat(dead.pages().keySet()).as("seed %d", seed).isEqualTo(dead.incidents());
-        for (Sickness sickness :
-                EnumSet.complementOf(EnumSet.of(Sickness.KILLED, Sickness.SENDS_NO_PACKETS))) {
-            assertNoWorse(SickMemberRun.ofOne(seed, sickness), dead, sickness + ", seed " + seed);
-        }
+    static Stream<Arguments> seedsAndKinds() {
+        String wanted = System.getProperty("tocsin.sick.kinds", ".*");
+        List<Sickness> kinds = OF_ONE.stream().filter(kind -> kind.name().matches(wanted)).toList();
+        return seeds().boxed()
+                .flatMap(seed -> kinds.stream().map(kind -> Arguments.of(seed, kind)));
     }
 
     @ParameterizedTest
-    @CsvSource({"STALE_SECRET, QUERIES_REFUSED", "PAUSED_GATEWAY, FULL_DISK"})
+    @MethodSource("seedsAndKinds")
+    void aSickMemberCostsNoMoreThanADeadOne(int seed, Sickness sickness) throws IOException {
+        SickMemberRun.Result dead = ofOne(seed, Sickness.KILLED);
+
+        assertThat(dead.pages().keySet()).as("seed %d", seed).isEqualTo(dead.incidents());
+        assertNoWorse(ofOne(seed, sickness), dead, sickness + ", seed " + seed);
+    }
+
+    /// Each fault of one member's way to a receiver or of its environment, beside another.
+    @ParameterizedTest
+    @CsvSource({
+        "STALE_SECRET, QUERIES_REFUSED",
+        "PAUSED_GATEWAY, FULL_DISK",
+        "HUNG_PROXY, WRITES_REFUSED",
+        "UNSET_VARIABLE, HUNG_PROXY"
+    })
     void twoFaultsCostNoMoreThanADeadMember(Sickness one, Sickness other) throws IOException {
-        assertNoWorse(
-                SickMemberRun.ofOneWithTwo(1, one, other),
-                SickMemberRun.ofOne(1, Sickness.KILLED),
-                one + " and " + other);
+        for (int seed : seeds().toArray()) {
+            assertNoWorse(
+                    ofOne(seed, one, other),
+                    ofOne(seed, Sickness.KILLED),
+                    one + " and " + other + ", seed " + seed);
+        }
     }
 
     @ParameterizedTest
@@ -76,7 +113,7 @@ final class SickMemberTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aOneWayPartitionSkipsNoEvaluation(int seed) throws IOException {
-        SickMemberRun.Result result = SickMemberRun.ofOne(seed, Sickness.SENDS_NO_PACKETS);
+        SickMemberRun.Result result = ofOne(seed, Sickness.SENDS_NO_PACKETS);
 
         assertThat(result.pages().keySet()).isEqualTo(result.incidents());
         assertThat(result.problems()).doesNotContain(ProblemKind.EVALUATIONS_SKIPPED);
@@ -84,6 +121,7 @@ final class SickMemberTest {
 
     private static void assertNoWorse(
             SickMemberRun.Result sick, SickMemberRun.Result dead, String run) {
+        assertThat(sick.misrouted()).as("sent to another receiver, %s", run).isEmpty();
         dead.pages()
                 .forEach((incident, times) -> {
                     List<Instant> actual = sick.pages().getOrDefault(incident, List.of());
@@ -105,8 +143,8 @@ final class SickMemberTest {
     @Test
     void anIncidentThatEndsWhileAWriteHangsPages() throws IOException {
         assertNoWorse(
-                SickMemberRun.ofOne(12, Sickness.STALLED_DISK),
-                SickMemberRun.ofOne(12, Sickness.KILLED),
+                ofOne(12, Sickness.STALLED_DISK),
+                ofOne(12, Sickness.KILLED),
                 "Remote9 is that incident");
     }
 
@@ -167,7 +205,7 @@ final class SickMemberTest {
     @ParameterizedTest
     @EnumSource(names = {"FULL_DISK", "STALLED_DISK"})
     void rulesOnARemoteStorageGoOnIfAllDisksFail(Sickness sickness) throws IOException {
-        SickMemberRun.Result dead = SickMemberRun.ofOne(0, Sickness.KILLED);
+        SickMemberRun.Result dead = ofOne(0, Sickness.KILLED);
         SickMemberRun.Result all = SickMemberRun.ofAll(0, sickness);
 
         dead.pages()
@@ -181,9 +219,16 @@ final class SickMemberTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FULL_DISK", "STALLED_DISK", "QUERIES_REFUSED", "WRITES_HANG"})
+    @EnumSource(
+            names = {
+                "FULL_DISK",
+                "STALLED_DISK",
+                "QUERIES_REFUSED",
+                "WRITES_HANG",
+                "UNSET_VARIABLE"
+            })
     void aMemberSaysWhyItHasSteppedAside(Sickness sickness) throws IOException {
-        SickMemberRun.Result sick = SickMemberRun.ofOne(0, sickness);
+        SickMemberRun.Result sick = ofOne(0, sickness);
 
         assertThat(sick.problems()).contains(ProblemKind.STEPPED_ASIDE);
         assertThat(sick.problems().contains(ProblemKind.DISK_FAILING))
