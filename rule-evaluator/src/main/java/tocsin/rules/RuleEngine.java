@@ -39,9 +39,7 @@ public interface RuleEngine {
 
         void inherit(List<InheritedTimer> timers);
 
-        default void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
-            throw new UnsupportedOperationException("this engine cannot delay evaluations");
-        }
+        void awaitIngestion(Function<RuleGroupSpec, Duration> delay);
 
         void routingLoaded(long hash);
 

@@ -30,6 +30,7 @@ import tocsin.server.explain.RuleSource;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
+import tocsin.server.member.rules.IngestionDelays;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.reload.ClusterFiles;
@@ -64,6 +65,7 @@ public record LoadedRuleSource(
         ConsoleQueries queries,
         ActiveConfiguration config,
         LateArrivals arrivals,
+        IngestionDelays delays,
         SourcesPart senders,
         ClusterFiles files)
         implements RuleSource {
@@ -141,7 +143,8 @@ public record LoadedRuleSource(
 
     @Override
     public Duration offset(RuleGroupSpec group) {
-        return config.own().storages().queryOffset(group, config.own().evaluation().queryOffset());
+        Duration usual = config.own().evaluation().queryOffset();
+        return config.own().storages().queryOffset(group, usual).plus(delays.of(group));
     }
 
     @Override

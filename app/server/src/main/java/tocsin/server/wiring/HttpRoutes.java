@@ -432,6 +432,7 @@ record HttpRoutes(
                 storages.consoleQueries(),
                 member.config(),
                 member.rules().storages().lateArrivals(),
+                member.rules().delays(),
                 member.sources(),
                 files);
     }

@@ -144,6 +144,9 @@ final class SetupCheck {
                                 + " so its relabeling is not considered. This is normal for"
                                 + " vmalert.");
             }
+            if (servers.size() == 1 && infersLabels(pairs, local)) {
+                continue;
+            }
             Labels theirs =
                     server.labelling()
                             .external()
@@ -181,6 +184,15 @@ final class SetupCheck {
                             + ". Remove them from its rule files.");
         }
         return notes;
+    }
+
+    /// Whether the rules take an only server's external labels from its samples. They then also
+    /// prefer their own results to those that it sends.
+    private static boolean infersLabels(List<RulePair> pairs, LocalRules local) {
+        return local.labelling().external().isEmpty()
+                && pairs.stream()
+                        .flatMap(pair -> pair.ours().stream())
+                        .allMatch(ours -> local.readsEmbeddedStore(ours.group().spec()));
     }
 
     /// Whether all rules that are compared with a server get a label from their source.
