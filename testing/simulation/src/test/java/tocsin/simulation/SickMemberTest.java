@@ -140,6 +140,12 @@ final class SickMemberTest {
         assertThat(sick.victimHasGroupsAgain()).as(run).isTrue();
     }
 
+    /// In this seed, incidents begin just after the member's start.
+    @Test
+    void aMemberThatStartsWithoutAVariableMisroutesNoPage() throws IOException {
+        assertThat(ofOne(1, Sickness.UNSET_VARIABLE).misrouted()).isEmpty();
+    }
+
     @Test
     void anIncidentThatEndsWhileAWriteHangsPages() throws IOException {
         assertNoWorse(

@@ -80,6 +80,10 @@ public final class MemberHealth {
     /// Sets whether this member would give alerts wrong labels, because it lacks a variable.
     void setLacksVariable(boolean lacks) {
         lacksVariable = lacks;
+        if (lacks && !report.isWorking() && peers.isPresent()) {
+            // A starting member would get its rule groups back before the first check.
+            stepAside(true, machineFaults());
+        }
     }
 
     /// Why this member cannot write its state or its samples, if so. Does not block.

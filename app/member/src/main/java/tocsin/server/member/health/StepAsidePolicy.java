@@ -12,7 +12,7 @@ import java.util.Set;
 /// | State | Event | Next |
 /// |---|---|---|
 /// | working | for [#CONFIRM_AFTER], a working peer has had only some of its faults, or none | aside |
-/// | working | it lacks Kubernetes objects, and such a peer has them | aside |
+/// | working | it lacks Kubernetes objects or a variable, and such a peer does not | aside |
 /// | aside | no working peer is left without a fault that this member lacks | working |
 /// | aside | for a while, it has had only faults that it shared when it stepped aside | working |
 ///
@@ -56,15 +56,19 @@ final class StepAsidePolicy {
             returnedAt = OptionalLong.of(now);
         } else if (noWorse.stream().allMatch(own::equals)) {
             worseSince = OptionalLong.empty();
-        } else if (own.contains(Fault.OBJECTS)
-                && noWorse.stream().anyMatch(peer -> !peer.contains(Fault.OBJECTS))) {
-            // A member has this fault from its start, so there is nothing for peers to notice.
+        } else if (isUnshared(Fault.OBJECTS, own, noWorse)
+                || isUnshared(Fault.VARIABLE, own, noWorse)) {
+            // A member has these faults from its start, so there is nothing for peers to notice.
             stepAside(now);
         } else if (now - worseSince.orElse(now) < CONFIRM_AFTER.toNanos()) {
             worseSince = OptionalLong.of(worseSince.orElse(now));
         } else {
             stepAside(now);
         }
+    }
+
+    private static boolean isUnshared(Fault fault, Set<Fault> own, List<Set<Fault>> peers) {
+        return own.contains(fault) && peers.stream().anyMatch(peer -> !peer.contains(fault));
     }
 
     private void stepAside(long now) {
