@@ -128,6 +128,18 @@ final class InferredSourcesTest {
     }
 
     @Test
+    void underPerSourceAWatchdogInAnotherFileGoesOn() {
+        start(1, ROUTES, RULES);
+        site.reload(
+                ROUTES,
+                "evaluation: {per_source: [{file: other.yml, labels: [cluster], expect: [{cluster:"
+                        + " eu}]}]}",
+                RULES);
+        assertThat(site.pass(10)).containsExactly("pager +" + SILENT);
+        assertThat(pingsSwitch()).isTrue();
+    }
+
+    @Test
     void alertsResolveIfTheAlarmIsOff() {
         start(1, ROUTES, RULES, "eu");
         site.reload(ROUTES, "problems: {disable: [TocsinSourceSilent]}", RULES);

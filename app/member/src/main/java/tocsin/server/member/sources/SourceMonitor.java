@@ -187,10 +187,11 @@ final class SourceMonitor {
         silences.update(raisesAlarms ? next : Map.of(), alerts, at.now());
     }
 
-    /// Rules that read no series end when every source that a live rule reads is silent.
+    /// Without `per_source`, rules that read no series end when every source that a live rule reads
+    /// is silent.
     private Liveness livenessOfAll(Situation at) throws SourceException {
         List<Status> overdue = statuses.values().stream().filter(Status::isOverdue).toList();
-        if (overdue.isEmpty()) {
+        if (overdue.isEmpty() || !at.infersSources()) {
             return Liveness.ALIVE;
         }
         // The answer for a source that sends is reused for a minute.
