@@ -81,7 +81,7 @@ class StoragesReloadIT {
                 """
                 groups:
                   - name: g
-                    rules: [{alert: A, expr: up, labels: {home: '{{ $externalLabels.home }}'}}]
+                    rules: [{alert: A, expr: 'up{job="tocsin"}', labels: {home: '{{ $externalLabels.home }}'}}]
                 """;
         try (var b = member("here", here, rules("here", alerts))) {
             b.start();
