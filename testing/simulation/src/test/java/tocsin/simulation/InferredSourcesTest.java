@@ -112,6 +112,21 @@ final class InferredSourcesTest {
     }
 
     @Test
+    void aServerIsReadThroughAnExporterThatReplacesItsLabel() {
+        site = new ProblemSite(1, ROUTES, "{}", RULES);
+        site.scrape("eu", "up");
+        site.series.put(
+                Labels.of(
+                        "__name__", "full", "cluster", "search", "job", "node", "instance", "eu1"),
+                1.0);
+        site.pass(7);
+        site.series.clear();
+        assertThat(site.pass(12)).containsExactly("pager +" + SILENT);
+        assertThat(pingsSwitch()).isFalse();
+        assertThat(resolvedDisks()).isEmpty();
+    }
+
+    @Test
     void theLastServerPagesAndEndsTheWatchdogAlthoughATrialGoesOn() {
         start(1, ROUTES, RULES, "eu", "us");
         site.stopScraping("eu");

@@ -2,6 +2,7 @@ package tocsin.server.member.sources;
 
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
+import tocsin.promql.internal.ConstantLabelFinder;
 import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -34,6 +35,7 @@ final class InferredSources {
     private static final int MAX_SOURCES = 200;
 
     private final SeriesSource.Selector up;
+    private final ConstantLabelFinder constants;
 
     /// The time of the newest `up` with each combination of values, which may lack either label.
     private final Map<Labels, Long> lastUp = new HashMap<>();
@@ -48,7 +50,7 @@ final class InferredSources {
     ///
     /// @param known the sources of the last day; none if all senders are one source
     /// @param recent those of them that have a recent `up`
-    /// @param constant the labels that every recent `up` has with the same value
+    /// @param constant the names of the labels that rules take as constant
     /// @param varying the other labels of these series, except `job` and `instance`
     record Result(
             Set<Labels> known, Set<Labels> recent, Set<String> constant, Set<String> varying) {
@@ -57,6 +59,8 @@ final class InferredSources {
 
     InferredSources(SeriesSource store) {
         up = store.prepare(List.of(SourceActivity.UP));
+        var settings = new ConstantLabelFinder.Settings(true, Labels.EMPTY, Map.of());
+        constants = new ConstantLabelFinder(new WithoutOwnSeries(store), () -> settings);
     }
 
     /// Whether a source has no other labels than an inferred one can have.
@@ -88,7 +92,10 @@ final class InferredSources {
             targets.values().removeIf(last -> last < newest - RECENT);
             recentTargets = List.copyOf(targets.keySet());
         }
-        result = recentTargets.isEmpty() ? Result.NONE : describe();
+        result =
+                recentTargets.isEmpty()
+                        ? Result.NONE
+                        : describe(constants.at(now.toEpochMilli()).all());
     }
 
     private Map<Labels, Long> lastSamples(Instant from, Instant to) throws SourceException {
@@ -105,7 +112,7 @@ final class InferredSources {
         return found;
     }
 
-    private Result describe() {
+    private Result describe(Labels constant) {
         List<String> names =
                 NAMES.stream()
                         .filter(name -> recentTargets.stream().allMatch(target -> target.has(name)))
@@ -126,18 +133,10 @@ final class InferredSources {
             recent.clear();
         }
 
-        Labels first = recentTargets.getFirst();
-        var constant = new HashSet<>(first.toMap().keySet());
         var varying = new HashSet<String>();
-        for (Labels target : recentTargets) {
-            constant.removeIf(name -> !target.get(name).equals(first.get(name)));
-            target.forEachLabel((name, _) -> varying.add(name));
-        }
-        varying.removeAll(constant);
-        for (String name : List.of(Labels.METRIC_NAME, "job", "instance")) {
-            constant.remove(name);
-            varying.remove(name);
-        }
-        return new Result(known, recent, constant, varying);
+        recentTargets.forEach(target -> target.forEachLabel((name, _) -> varying.add(name)));
+        varying.removeIf(constant::has);
+        List.of(Labels.METRIC_NAME, "job", "instance").forEach(varying::remove);
+        return new Result(known, recent, constant.toMap().keySet(), varying);
     }
 }

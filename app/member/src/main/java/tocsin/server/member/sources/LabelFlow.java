@@ -8,6 +8,7 @@ import tocsin.promql.ast.ValueType;
 import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.internal.group.SourceGroups;
+import tocsin.server.explain.Expressions;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +41,8 @@ record LabelFlow(Selected selected) {
                                     keyOf(join));
                     case Expr.Call call when call.function().name().equals("scalar") ->
                             confuses(labelsOf(call.argument(0)), _ -> Labels.EMPTY);
-                    case Expr.Call call when isAbsence(call) -> mayReadSeveral(call, sources);
+                    case Expr.Call call when Expressions.isAbsence(call) ->
+                            mayReadSeveral(call, sources);
                     default -> false;
                 };
         for (Expr operand : operands(expr)) {
@@ -117,7 +119,7 @@ record LabelFlow(Selected selected) {
                         case MANY_TO_ONE, MANY_TO_MANY -> labelsOf(join.left());
                         case ONE_TO_MANY -> labelsOf(join.right());
                     };
-            case Expr.Call call when isAbsence(call) -> Set.of();
+            case Expr.Call call when Expressions.isAbsence(call) -> Set.of();
             case Expr.Call call when call.function().name().equals("vector") ->
                     Set.of(Labels.EMPTY);
             default -> {
@@ -135,10 +137,6 @@ record LabelFlow(Selected selected) {
                 && binary.right().type() == ValueType.VECTOR;
     }
 
-    private static boolean isAbsence(Expr.Call call) {
-        return call.function().name().startsWith("absent");
-    }
-
     private static UnaryOperator<Labels> keyOf(Expr.Aggregate aggregate) {
         return keyOf(!aggregate.grouping().without(), aggregate.grouping().labels());
     }
@@ -152,16 +150,9 @@ record LabelFlow(Selected selected) {
     }
 
     private static List<Expr> operands(Expr expr) {
-        return switch (expr) {
-            case Expr.NumberLiteral _, Expr.StringLiteral _, Expr.VectorSelector _ -> List.of();
-            case Expr.MatrixSelector matrix -> List.of(matrix.selector());
-            case Expr.Subquery subquery -> List.of(subquery.inner());
-            case Expr.Call call -> call.arguments();
-            case Expr.Aggregate aggregate -> List.of(aggregate.operand());
-            case Expr.Binary binary -> List.of(binary.left(), binary.right());
-            case Expr.Unary unary -> List.of(unary.inner());
-            case Expr.Parenthesized outer -> List.of(outer.inner());
-        };
+        return expr instanceof Expr.MatrixSelector matrix
+                ? List.of(matrix.selector())
+                : Expressions.operands(expr);
     }
 
     private static Set<Labels> map(Set<Labels> series, UnaryOperator<Labels> change) {

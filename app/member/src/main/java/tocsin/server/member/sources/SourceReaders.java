@@ -4,6 +4,8 @@ import tocsin.config.Storages;
 import tocsin.config.internal.PerSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
@@ -86,16 +88,48 @@ final class SourceReaders {
                 return true;
             }
         }
+        if (at.infersSources()
+                && !source.isEmpty()
+                && readsItsExporters(selectors, source, last, at)) {
+            return true;
+        }
         // Once the samples have passed their retention, any selector may have read them.
         return !selectors.isEmpty() && !hasSeries(sent, last);
     }
 
+    /// An exporter's own `cluster` replaces that of its source, but the series keeps its target.
+    private boolean readsItsExporters(
+            Set<List<Matcher>> selectors, Labels source, Instant last, SourceMonitor.Situation at)
+            throws SourceException {
+        var targets = new HashSet<Labels>();
+        select(SourceActivity.sentBy(source, SourceActivity.UP), last)
+                .forEach(up -> targets.add(ExporterLabels.targetOf(up.labels())));
+        targets.remove(Labels.EMPTY);
+        Matcher notWritten = SourceActivity.notIn(at.found().written());
+        for (List<Matcher> selector : selectors) {
+            if (select(Stream.concat(selector.stream(), Stream.of(notWritten)).toList(), last)
+                    .stream()
+                    .map(SeriesSource.Series::labels)
+                    .filter(series -> targets.contains(ExporterLabels.targetOf(series)))
+                    .anyMatch(series ->
+                            at.inferred().stream()
+                                    .noneMatch(other -> SourceSeries.hasLabels(series, other)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean hasSeries(List<Matcher> matchers, Instant last) throws SourceException {
+        return !select(matchers, last).isEmpty();
+    }
+
+    private List<SeriesSource.Series> select(List<Matcher> matchers, Instant last)
+            throws SourceException {
         try (SeriesSource.Selector selector = store.prepare(matchers)) {
-            return !selector.select(
+            return selector.select(
                             last.minus(WINDOW).toEpochMilli(), last.plusSeconds(1).toEpochMilli())
-                    .series()
-                    .isEmpty();
+                    .series();
         }
     }
 }
