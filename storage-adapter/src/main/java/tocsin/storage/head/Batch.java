@@ -274,15 +274,24 @@ public final class Batch {
         if (verdict == Verdict.STORED && into.isSent != sent) {
             into.isSent = sent;
         }
-        if (!sent && isOfRule(into)) {
+        if (!sent && hasNameOfResult(into)) {
             into.isRecorded = !ends;
         }
     }
 
+    /// Any other name may be that of a scraped metric. A rule that reads and records it would
+    /// repeat its last value for ever if the scrapes yielded.
+    private static boolean hasNameOfResult(MemSeries series) {
+        return isOfAlerts(series) || series.labels().get(Labels.METRIC_NAME).contains(":");
+    }
+
+    private static boolean isOfAlerts(MemSeries series) {
+        return series.labels().get(Labels.METRIC_NAME).startsWith("ALERTS");
+    }
+
     /// A scraper's samples of a member must not yield to that member's own.
     private boolean isOfRule(MemSeries into) {
-        return origin == SampleOrigin.RECORDING_RULE
-                || into.labels().get(Labels.METRIC_NAME).startsWith("ALERTS");
+        return origin == SampleOrigin.RECORDING_RULE || isOfAlerts(into);
     }
 
     /// Whether a peer's or a sender's result arrived before this member's own.

@@ -89,6 +89,16 @@ final class RecordedTwiceTest {
     }
 
     @Test
+    void aRuleDoesNotShutOutTheScrapesOfAMetric() throws SourceException {
+        metric = "queue_length";
+        evaluate(0, 1);
+        send(20);
+        evaluate(15, 1);
+        send(35);
+        assertThat(stored()).containsExactly(0, 15, 20, 35);
+    }
+
+    @Test
     void aRuleThatHasStoppedLosesTheSeries() throws SourceException {
         evaluate(0, 1);
         send(299);

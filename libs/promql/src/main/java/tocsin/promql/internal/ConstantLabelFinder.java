@@ -27,6 +27,7 @@ public final class ConstantLabelFinder {
     private static final long STEP = Duration.ofSeconds(10).toMillis();
 
     private static final int MAX_CACHED = 64;
+    private static final int MAX_PARTS = 10_000;
 
     /// The last targets of silent servers decide for this long.
     private static final long SILENCE = Duration.ofDays(1).toMillis();
@@ -58,14 +59,20 @@ public final class ConstantLabelFinder {
 
     /// The finder for the series of some teams.
     public ConstantLabelFinder confinedTo(Scope scope) {
-        return parts.computeIfAbsent(
-                scope, _ -> new ConstantLabelFinder(ScopedSource.of(source, scope), settings));
+        return part(scope, () -> ScopedSource.of(source, scope));
     }
 
     /// The finder for the series of one source.
     public ConstantLabelFinder forSource(Labels labels) {
-        return parts.computeIfAbsent(
-                labels, _ -> new ConstantLabelFinder(new SourceSeries(source, labels), settings));
+        return part(labels, () -> new SourceSeries(source, labels));
+    }
+
+    /// A request can name any tenant, so the cache is bounded. A rule keeps its own finder.
+    private ConstantLabelFinder part(Object key, Supplier<SeriesSource> series) {
+        if (parts.size() >= MAX_PARTS) {
+            parts.clear();
+        }
+        return parts.computeIfAbsent(key, _ -> new ConstantLabelFinder(series.get(), settings));
     }
 
     public Settings settings() {
