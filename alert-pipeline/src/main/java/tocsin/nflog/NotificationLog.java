@@ -39,7 +39,7 @@ public final class NotificationLog {
 
     /// The key of receiver data that marks a notification which nobody got. Its value must differ
     /// from that of the previous notification.
-    public static final String ONLY_RECORDED = "tocsin_only_recorded";
+    public static final String ONLY_RECORDED = "tocsin.onlyRecorded";
 
     private final ReplicatedMap<LogKey, SharedEntry> map;
     private final EventLoop loop;

@@ -239,7 +239,7 @@ final class SilentSourcesTest {
         pass(240);
         assertThat(news()).containsExactly("+" + SILENT + " eu", "-Watchdog");
         reloadInTurn("evaluation: {source_timeout: 0s}");
-        assertThat(news()).containsExactlyInAnyOrder("-" + SILENT + " eu", "+Watchdog");
+        assertThat(news()).containsExactlyInAnyOrder("-" + SILENT + " eu", "+Watchdog eu");
     }
 
     @Test

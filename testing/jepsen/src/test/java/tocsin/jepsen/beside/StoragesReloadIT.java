@@ -58,6 +58,7 @@ class StoragesReloadIT {
                         query: {urls: ["http://127.0.0.1:%1$d"]}
                         write: {url: "http://127.0.0.1:%1$d/api/v1/write"}
                     storage: {api: far, groups: [{group: g, storage: far}]}
+                    evaluation: {query_offset: 0s}
                     """
                             .formatted(there),
                     200);
