@@ -19,6 +19,7 @@ import tocsin.yaml.Problems;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ class DefaultOffsetTest {
 
     @Test
     void onlyAStorageThatReceivesSamplesIsReadLateAndOnlyWithoutAnOffset() throws Throwable {
+        Map<String, Duration> age = new ConcurrentHashMap<>();
         Map<String, Instant> firstQuery = new ConcurrentHashMap<>();
         HttpServer mock =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -51,6 +53,12 @@ class DefaultOffsetTest {
                                 "{'data':{'web.enable-remote-write-receiver':'%s'}}"
                                         .formatted(!storage.equals("scraper"));
                     } else {
+                        String form =
+                                exchange.getRequestURI()
+                                        + "&"
+                                        + new String(
+                                                exchange.getRequestBody().readAllBytes(), UTF_8);
+                        age.put(storage, Duration.between(timeIn(form), Instant.now()));
                         firstQuery.putIfAbsent(storage, Instant.now());
                     }
                     byte[] body = json.replace('\'', '"').getBytes(UTF_8);
@@ -84,16 +92,23 @@ class DefaultOffsetTest {
                 """
                         .replace("MOCK", "http://127.0.0.1:" + mock.getAddress().getPort()));
         try (var site = new Installation(root)) {
-            Instant start = Instant.now();
+
             site.tocsin("data", "--tocsin.config=" + root.resolve("tocsin.yml"));
-            eventually(() -> assertThat(firstQuery).containsKey("receiver"));
-            Instant late = firstQuery.get("receiver");
-            assertThat(late).isAfter(start.plusSeconds(30));
-            assertThat(firstQuery.get("scraper")).isBefore(late.minus(Duration.ofSeconds(15)));
-            assertThat(firstQuery.get("explicit")).isBefore(late.minus(Duration.ofSeconds(15)));
+            eventually(() -> assertThat(firstQuery).hasSize(3));
+            assertThat(age.get("receiver")).isGreaterThanOrEqualTo(Duration.ofSeconds(30));
+            assertThat(age.get("scraper")).isLessThan(Duration.ofSeconds(15));
+            assertThat(age.get("explicit")).isLessThan(Duration.ofSeconds(15));
+            assertThat(firstQuery.get("receiver"))
+                    .as("the first evaluation does not wait")
+                    .isBefore(firstQuery.get("scraper").plusSeconds(15));
         } finally {
             mock.stop(0);
         }
+    }
+
+    private static Instant timeIn(String form) {
+        String time = URLDecoder.decode(form.replaceFirst("(?s).*[?&]time=([^&]*).*", "$1"), UTF_8);
+        return Instant.ofEpochMilli(Math.round(Double.parseDouble(time) * 1_000));
     }
 
     @Test

@@ -261,7 +261,11 @@ final class GroupScheduler
 
     void start() {
         Instant now = context.loop().now();
-        Instant last = timer.start(context.progress().of(group.key()).isPresent());
+        // A remote storage has the samples from before the group's start, so nothing is awaited.
+        Instant last =
+                timer.start(
+                        context.progress().of(group.key()).isPresent()
+                                || !group.readsPushedSamples());
         planner.start(Slots.millis(last));
         if (startedThrough.equals(Instant.MIN)) {
             startedThrough = Slots.millis(last);

@@ -64,8 +64,7 @@ final class SlotTimer {
 
     /// Returns the evaluation time before the first that it will report.
     ///
-    /// @param resumes whether the group has run before, so that the times which are still settling
-    ///   are to come
+    /// @param resumes whether the times which are still settling are to come
     Instant start(boolean resumes) {
         settle = Collections.max(List.of(settle, wantedSettle.get()));
         Instant from = resumes ? loop.now().minus(settle) : loop.now();
