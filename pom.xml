@@ -47,7 +47,7 @@
     <jdk.release>25</jdk.release>
     <maven.compiler.release>${jdk.release}</maven.compiler.release>
 
-    <dropwizard.version>5.0.2</dropwizard.version>
+    <dropwizard.version>5.0.3</dropwizard.version>
     <!-- These replace the versions that Dropwizard names. It needs Jersey 3.1 and Hibernate Validator 8. -->
     <jersey.version>3.1.12</jersey.version>
     <hibernate.validator.version>8.0.6.Final</hibernate.validator.version>
@@ -62,13 +62,13 @@
     <micrometer.version>1.18.1</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
-    <ical4j.version>4.5.0</ical4j.version>
+    <ical4j.version>4.5.2</ical4j.version>
     <commonmark.version>0.33.0</commonmark.version>
     <java.diff.utils.version>4.18</java.diff.utils.version>
     <autolink.version>0.12.0</autolink.version>
     <uplot.version>1.6.30</uplot.version>
     <angus.mail.version>2.0.5</angus.mail.version>
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.61.10</aws.version>
     <jakarta.mail.version>2.1.5</jakarta.mail.version>
     <re2j.version>1.9</re2j.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
@@ -77,8 +77,8 @@
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
     <zstd.version>1.6.0-3</zstd.version>
-    <roaring.version>1.8.0</roaring.version>
-    <aircompressor.version>3.17</aircompressor.version>
+    <roaring.version>2.0.0</roaring.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <protobuf.version>4.37.1</protobuf.version>
     <prometheus.metrics.version>1.10.0</prometheus.metrics.version>
     <picocli.version>4.7.7</picocli.version>
@@ -98,7 +98,7 @@
     <!-- Only tests use it. Version 8 needs Jackson 3. -->
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
     <greenmail.version>2.1.19</greenmail.version>
-    <slack.version>1.51.0</slack.version>
+    <slack.version>1.61.0</slack.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -262,43 +262,35 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
+        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version></plugin>
+        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.19.1</version>
+          <version>2.26.1</version>
           <configuration><ignoredVersions>(?i).*[.-](alpha|beta|rc|cr|m)[.-]?\d*.*</ignoredVersions></configuration>
         </plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.0.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
             <release>${jdk.release}</release>
             <showWarnings>true</showWarnings>
-            <!-- If Maven runs on an older JDK, each compilation is a short-lived process. -->
-            <compilerArgs>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms384m</arg>
-              <arg>-J-XX:+UseCompactObjectHeaders</arg>
-              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-              <arg>-J-XX:+UseTransparentHugePages</arg>
-            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -310,7 +302,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -323,32 +315,25 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Installs a JDK 25 if there is none. The toolchains plugin decides whether the build fails. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>find-jdk</id>
+            <id>toolchain</id>
             <inherited>false</inherited>
-            <phase>validate</phase>
-            <goals><goal>exec</goal></goals>
+            <goals><goal>enforce</goal></goals>
             <configuration>
-              <executable>${project.basedir}/tools/java25</executable>
-              <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10. ./tocsin and tools/test install it.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[${jdk.release},)</version>
+                  <message>Maven must run on a JDK ${jdk.release}. ./tocsin and tools/test install one.</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Not marked thread-safe, but it discovers JDKs in this project, which is built first and alone.
-           .mvn/jvm.config turns off the warning that Maven would print for every module. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
       </plugin>
@@ -356,7 +341,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>verify</phase>
@@ -455,16 +440,6 @@
                 <arg>-Xlint:all,-processing,-classfile,-path</arg>
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Werror</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -484,15 +459,12 @@
           </plugin>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
             <executions>
               <execution>
                 <id>rules</id>
                 <goals><goal>enforce</goal></goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                    <requireJavaVersion><version>[17,)</version></requireJavaVersion>
                     <dependencyConvergence/>
                     <bannedDependencies>
                       <excludes>
@@ -520,7 +492,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution><goals><goal>jar-no-fork</goal></goals></execution>
             </executions>

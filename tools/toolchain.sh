@@ -1,10 +1,9 @@
 # shellcheck shell=bash
-# Source this to get a JDK 25 in JAVA_HOME, and Maven 3.8 or newer on the PATH. It installs what is missing.
+# Source this to get a JDK 25 in JAVA_HOME, and Maven 3.10 or newer on the PATH. It installs what is missing.
 
-# On this JDK, Maven compiles in its own process, which saves two cold compilers for each module.
 JAVA_HOME=$("$(dirname "${BASH_SOURCE[0]}")/java25") || return
 export JAVA_HOME
-if ! [[ $(mvn -B --version 2>/dev/null) =~ Apache\ Maven\ (3\.([89]|[1-9][0-9])|[4-9])\. ]]; then
+if ! [[ $(mvn -B --version 2>/dev/null) =~ Apache\ Maven\ (3\.[1-9][0-9]|[4-9])\. ]]; then
   maven_home=$("$(dirname "${BASH_SOURCE[0]}")/install" maven) || return
   PATH=$maven_home/bin:$PATH
 fi

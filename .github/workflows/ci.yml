@@ -25,7 +25,7 @@ jobs:
     timeout-minutes: ${{ startsWith(matrix.job, 'soak') && 350 || 60 }}
     # The tests compare with Debian's programs, and create network namespaces and containers.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --cgroupns=host
       volumes: [/var/lib/tocsin-engine-ci]
     env:

@@ -26,9 +26,9 @@ class ToolchainIT {
     void prepareAMachineWithAnOldMaven() {
         run("""
         cp -r "$ROOT/tools" .
-        program bin/mvn 'echo Apache Maven 3.6.3'
+        program bin/mvn 'echo Apache Maven 3.9.16'
         program bin/micromamba 'echo "micromamba $*"; exit 1'
-        program maven/bin/mvn 'echo Apache Maven 3.9.99'
+        program maven/bin/mvn 'echo Apache Maven 3.10.99'
         publish maven
         """)
                 .required();
@@ -67,7 +67,7 @@ class ToolchainIT {
         assertThat(first.complaints())
                 .containsSubsequence(
                         "will install it in " + home, "TOCSIN_NO_INSTALL", "downloading");
-        assertThat(first.required()).endsWith("3.9.99").isEqualTo(second.required());
+        assertThat(first.required()).endsWith("3.10.99").isEqualTo(second.required());
         assertThat(second.complaints()).isEmpty();
     }
 
@@ -83,7 +83,7 @@ class ToolchainIT {
         Outcome outcome = run("export TOCSIN_NO_INSTALL=1;" + USE_MAVEN);
 
         assertThat(outcome.status()).isOne();
-        assertThat(outcome.complaints()).contains("install Maven 3.8 or newer yourself");
+        assertThat(outcome.complaints()).contains("install Maven 3.10 or newer yourself");
         assertThat(home.resolve("my data")).doesNotExist();
     }
 
@@ -104,7 +104,7 @@ class ToolchainIT {
         assertThat(outcome.status()).isOne();
         assertThat(outcome.complaints())
                 .containsSubsequence("micromamba create", "the download failed");
-        assertThat(run("publish maven;" + USE_MAVEN).required()).endsWith("3.9.99");
+        assertThat(run("publish maven;" + USE_MAVEN).required()).endsWith("3.10.99");
     }
 
     @Test
