@@ -19,6 +19,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><type>test-jar</type><scope>test</scope></dependency>

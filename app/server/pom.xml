@@ -26,12 +26,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>kubernetes-controller</artifactId></dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId><artifactId>guava</artifactId>
-      <exclusions>
-        <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp-common</artifactId></dependency>

@@ -21,12 +21,7 @@
     <dependency><groupId>org.nibor.autolink</groupId><artifactId>autolink</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId><artifactId>guava</artifactId>
-      <exclusions>
-        <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><type>test-jar</type><scope>test</scope></dependency>

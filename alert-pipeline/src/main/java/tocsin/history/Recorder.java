@@ -1,7 +1,8 @@
 package tocsin.history;
 
+import com.google.common.cache.CacheBuilder;
+
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,14 +16,11 @@ public final class Recorder {
 
     private final History history;
     private final Map<Key, Set<Integer>> lastStates =
-            new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1L;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Key, Set<Integer>> eldest) {
-                    return size() > MAX_GROUPS;
-                }
-            };
+            CacheBuilder.newBuilder()
+                    .concurrencyLevel(1)
+                    .maximumSize(MAX_GROUPS)
+                    .<Key, Set<Integer>>build()
+                    .asMap();
 
     private record Key(String group, String receiver) {}
 

@@ -1,5 +1,7 @@
 package tocsin.notify;
 
+import com.google.common.hash.Hashing;
+
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -10,11 +12,8 @@ import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SendReason;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,13 +97,6 @@ final class Payloads {
     }
 
     private static String sha256(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256")
-                                    .digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 }

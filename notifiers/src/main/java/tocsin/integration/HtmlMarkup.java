@@ -1,5 +1,8 @@
 package tocsin.integration;
 
+import com.google.common.escape.Escaper;
+import com.google.common.escape.Escapers;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,12 +15,18 @@ public final class HtmlMarkup implements Markup {
     private static final Pattern ENTITY =
             Pattern.compile("&(lt|gt|amp|quot|#\\d{1,6}|#x\\p{XDigit}{1,5});");
     private static final Pattern TOKEN = Pattern.compile(TAG + "|&#?\\w{1,10};|.", Pattern.DOTALL);
+    private static final Escaper ESCAPER =
+            Escapers.builder()
+                    .addEscape('&', "&amp;")
+                    .addEscape('<', "&lt;")
+                    .addEscape('>', "&gt;")
+                    .build();
 
     private HtmlMarkup() {}
 
     @Override
     public String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        return ESCAPER.escape(text);
     }
 
     /// Cuts outside tags and entities, and closes the elements that are still open.

@@ -2,9 +2,7 @@ package tocsin.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import com.google.common.hash.Hashing;
 
 /// Hashes text.
 public final class Sha256 {
@@ -12,11 +10,6 @@ public final class Sha256 {
 
     /// The hash of a text's UTF-8 bytes, in hexadecimal.
     public static String hex(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
+        return Hashing.sha256().hashString(text, UTF_8).toString();
     }
 }

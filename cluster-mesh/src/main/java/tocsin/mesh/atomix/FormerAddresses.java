@@ -1,10 +1,10 @@
 package tocsin.mesh.atomix;
 
+import com.google.common.cache.CacheBuilder;
+
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /// Remembers members' former addresses. A DNS cache, as in Kubernetes, returns them for a while
@@ -12,14 +12,12 @@ import java.util.function.Supplier;
 final class FormerAddresses {
     private static final int MAX_ENTRIES = 1_000;
 
-    private final ReentrantLock looking = new ReentrantLock();
     private final Map<String, Boolean> were =
-            new LinkedHashMap<>() {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                    return size() > MAX_ENTRIES;
-                }
-            };
+            CacheBuilder.newBuilder()
+                    .concurrencyLevel(1)
+                    .maximumSize(MAX_ENTRIES)
+                    .<String, Boolean>build()
+                    .asMap();
 
     /// Starts with this member's address before its restart, which may be empty.
     FormerAddresses(String own) {
@@ -27,12 +25,8 @@ final class FormerAddresses {
     }
 
     void seen(Collection<String> addresses) {
-        looking.lock();
-        try {
-            addresses.forEach(address -> were.put(address, true));
-        } finally {
-            looking.unlock();
-        }
+
+        addresses.forEach(address -> were.put(address, true));
     }
 
     /// Whether an address was used and has been vacated. The members are read last, so that one
@@ -40,15 +34,6 @@ final class FormerAddresses {
     ///
     /// @param expected gives the addresses of live and failed members
     boolean isLeft(String address, Supplier<Set<String>> expected) {
-        return wasUsed(address) && !expected.get().contains(address);
-    }
-
-    private boolean wasUsed(String address) {
-        looking.lock();
-        try {
-            return were.containsKey(address);
-        } finally {
-            looking.unlock();
-        }
+        return were.containsKey(address) && !expected.get().contains(address);
     }
 }

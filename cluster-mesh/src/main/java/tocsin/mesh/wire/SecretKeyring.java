@@ -1,11 +1,12 @@
 package tocsin.mesh.wire;
 
+import com.google.common.hash.Hashing;
+
 import org.jspecify.annotations.Nullable;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
@@ -38,8 +39,7 @@ final class SecretKeyring extends X509ExtendedKeyManager {
 
     SecretKeyring(List<KeyPair> pairs) throws GeneralSecurityException {
         for (KeyPair pair : pairs) {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256").digest(pair.getPublic().getEncoded());
+            byte[] hash = Hashing.sha256().hashBytes(pair.getPublic().getEncoded()).asBytes();
             entries.put(
                     "tocsin-" + HexFormat.of().formatHex(hash, 0, ID_BYTES),
                     new Entry(pair.getPrivate(), SelfSigned.by(pair)));

@@ -1,35 +1,38 @@
 package tocsin.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
 
 import tocsin.http.OAuth2Settings.Grant.SignedAssertion;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.Signature;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /// Signs assertions for the `jwt-bearer` grant (RFC 7523).
 final class Assertions {
-    private static final JsonFactory JSON = new JsonFactory();
     private static final long LIFE_SECONDS = 3600;
 
     private Assertions() {}
 
     static String signed(SignedAssertion grant, OAuth2Settings settings, Instant now)
             throws IOException {
-        Map<String, Object> header = new LinkedHashMap<>();
-        header.put("alg", grant.algorithm());
-        header.put("typ", "JWT");
-        grant.keyId().ifPresent(id -> header.put("kid", id));
+        JWSHeader header =
+                new JWSHeader.Builder(JWSAlgorithm.parse(grant.algorithm()))
+                        .type(JOSEObjectType.JWT)
+                        .keyID(grant.keyId().orElse(null))
+                        .build();
         Map<String, Object> claims = new TreeMap<>(grant.claims());
         claims.put("iss", grant.issuer());
         claims.put("sub", settings.clientId());
@@ -40,14 +43,15 @@ final class Assertions {
         if (!settings.scopes().isEmpty()) {
             claims.put("scope", String.join(" ", settings.scopes()));
         }
-        String content = base64(json(header)) + "." + base64(json(claims));
         try {
-            Signature signature =
-                    Signature.getInstance("SHA" + grant.algorithm().substring(2) + "withRSA");
-            signature.initSign(PrivateKeys.of(grant.key().reveal()));
-            signature.update(content.getBytes(StandardCharsets.US_ASCII));
-            return content + "." + base64(signature.sign());
-        } catch (GeneralSecurityException e) {
+            var assertion = new JWSObject(header, new Payload(claims));
+            // The authorization server decides which keys are long enough.
+            assertion.sign(
+                    new RSASSASigner(
+                            PrivateKeys.of(grant.key().reveal()),
+                            Set.of(AllowWeakRSAKey.getInstance())));
+            return assertion.serialize();
+        } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
             throw new SayableException("oauth2: client_certificate_key cannot sign", e);
         }
     }
@@ -56,25 +60,5 @@ final class Assertions {
     private static String id(String client, Instant now) {
         return UUID.nameUUIDFromBytes((client + " " + now).getBytes(StandardCharsets.UTF_8))
                 .toString();
-    }
-
-    private static byte[] json(Map<String, Object> fields) throws IOException {
-        var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            json.writeStartObject();
-            for (Map.Entry<String, Object> each : fields.entrySet()) {
-                if (each.getValue() instanceof Long number) {
-                    json.writeNumberField(each.getKey(), number);
-                } else {
-                    json.writeStringField(each.getKey(), each.getValue().toString());
-                }
-            }
-            json.writeEndObject();
-        }
-        return text.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

@@ -3,7 +3,7 @@ package tocsin.http;
 import tocsin.yaml.Fields;
 
 import java.io.IOException;
-import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -51,8 +51,10 @@ public record Pem(Optional<String> text, Optional<Path> file) {
             return text.orElse("");
         }
         try {
-            // Comments between the blocks can be in any encoding.
-            return CredentialFiles.read(file.get(), MAX_BYTES, CodingErrorAction.REPLACE);
+            // The blocks are ASCII, whatever the encoding of the file and of its comments.
+            return new String(
+                            CredentialFiles.read(file.get(), MAX_BYTES), StandardCharsets.US_ASCII)
+                    .replaceAll("[\\x00\\ufffd]", "");
         } catch (IOException e) {
             throw new GeneralSecurityException("cannot read " + e.getMessage(), e);
         }

@@ -2,10 +2,10 @@ package tocsin.http;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.files.TextFiles;
 import tocsin.files.internal.FileErrors;
 
 import java.io.IOException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class Secret {
             return text;
         }
         try {
-            return CredentialFiles.read(file, MAX_BYTES, CodingErrorAction.REPORT).strip();
+            return TextFiles.decode(CredentialFiles.read(file, MAX_BYTES)).strip();
         } catch (IOException e) {
             throw new SayableException(
                     "cannot read the secret file " + file + ": " + FileErrors.reason(e), e);

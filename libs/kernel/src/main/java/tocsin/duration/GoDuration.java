@@ -42,26 +42,28 @@ public final class GoDuration {
 
     /// Writes a duration as Go does: `1h0m0s`, `1.5s`, `20ms`, `0s`.
     public static String format(Duration duration) {
-        if (duration.isNegative()) {
-            return "-" + format(duration.negated());
-        }
-        long nanos = duration.toNanos();
-        if (nanos == 0) {
+        Duration size = duration.abs();
+        if (size.isZero()) {
             return "0s";
         }
+        String sign = duration.isNegative() ? "-" : "";
+        long nanos = size.toSecondsPart() * 1_000_000_000L + size.toNanosPart();
+        long minutes = size.toMinutes();
+        if (minutes > 0) {
+            return sign
+                    + (minutes < 60 ? "" : minutes / 60 + "h")
+                    + minutes % 60
+                    + "m"
+                    + decimal(nanos, 9)
+                    + "s";
+        }
         if (nanos < 1_000) {
-            return nanos + "ns";
+            return sign + nanos + "ns";
         }
-        if (nanos < 1_000_000_000) {
-            boolean isMicros = nanos < 1_000_000;
-            return decimal(nanos, isMicros ? 3 : 6) + (isMicros ? "µs" : "ms");
+        if (nanos < 1_000_000) {
+            return sign + decimal(nanos, 3) + "µs";
         }
-        long minutes = nanos / 60_000_000_000L;
-        String seconds = decimal(nanos % 60_000_000_000L, 9) + "s";
-        if (minutes == 0) {
-            return seconds;
-        }
-        return (minutes < 60 ? "" : minutes / 60 + "h") + minutes % 60 + "m" + seconds;
+        return sign + (nanos < 1_000_000_000 ? decimal(nanos, 6) + "ms" : decimal(nanos, 9) + "s");
     }
 
     private static String decimal(long value, int places) {

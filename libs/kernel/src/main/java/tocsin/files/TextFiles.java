@@ -1,13 +1,14 @@
 package tocsin.files;
 
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
+
 import tocsin.files.internal.FileSnapshot;
 
+import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -51,19 +52,15 @@ public final class TextFiles {
     ///
     /// @throws CharConversionException with the line of the first invalid byte
     public static String decode(byte[] content) throws CharConversionException {
-        ByteBuffer bytes = ByteBuffer.wrap(content);
-        int mark = content.length < 2 ? 0 : bytes.getChar(0);
-        var charset =
-                mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        CharBuffer decoded = CharBuffer.allocate(content.length);
-        boolean invalid = charset.newDecoder().decode(bytes, decoded, true).isError();
-        String text = decoded.flip().toString();
-        if (invalid) {
-            long line = 1 + text.chars().filter(c -> c == '\n').count();
+        var reader = new YamlUnicodeReader(new ByteArrayInputStream(content));
+        try {
+            return reader.readAllAsString();
+        } catch (IOException _) {
+            Charset charset = reader.getEncoding();
+            String valid = new String(content, charset).split("\ufffd", 2)[0];
             throw new CharConversionException(
-                    "line %d: byte 0x%02X is not %s text; save the file as UTF-8"
-                            .formatted(line, bytes.get(), charset));
+                    "line %d is not %s text; save the file as UTF-8"
+                            .formatted(valid.split("\n", -1).length, charset));
         }
-        return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 }

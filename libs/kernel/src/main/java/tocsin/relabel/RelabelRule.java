@@ -1,5 +1,6 @@
 package tocsin.relabel;
 
+import com.google.common.hash.Hashing;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
@@ -14,8 +15,6 @@ import tocsin.labels.Patterns;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -163,14 +162,10 @@ public final class RelabelRule {
 
     /// Uses the last eight bytes of the MD5 hash, so that shards match Prometheus's.
     private String hash(String value) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("MD5").digest(value.getBytes(StandardCharsets.UTF_8));
-            long bits = ByteBuffer.wrap(digest).getLong(Long.BYTES);
-            return Long.toUnsignedString(Long.remainderUnsigned(bits, terms.modulus()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("MD5 is unavailable", e);
-        }
+        @SuppressWarnings("deprecation") // Prometheus shards by MD5.
+        byte[] digest = Hashing.md5().hashString(value, StandardCharsets.UTF_8).asBytes();
+        long bits = ByteBuffer.wrap(digest).getLong(Long.BYTES);
+        return Long.toUnsignedString(Long.remainderUnsigned(bits, terms.modulus()));
     }
 
     /// Maps each code point to exactly one, as Go does.

@@ -22,6 +22,6 @@ class TextFilesTest {
     void aLatin1ByteIsReportedWithItsLine() {
         assertThatThrownBy(() ->
                         TextFiles.decode("a: 1\nb: café\n".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessageContaining("line 2: byte 0xE9");
+                .hasMessageContaining("line 2 is not UTF-8 text");
     }
 }

@@ -1,5 +1,7 @@
 package tocsin.twilio.internal;
 
+import com.google.common.xml.XmlEscapers;
+
 import java.net.URI;
 
 /// Writes the XML that tells Twilio what to do.
@@ -30,9 +32,7 @@ final class Twiml {
 
     /// Replaces the characters that XML forbids, because Twilio would speak an error instead.
     private static String escape(String text) {
-        return text.replaceAll("[\\p{Cntrl}\\p{Cs}\\x{FFFE}\\x{FFFF}]", " ")
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;");
+        return XmlEscapers.xmlContentEscaper()
+                .escape(text.replaceAll("[\\p{Cntrl}\\p{Cs}\\x{FFFE}\\x{FFFF}]", " "));
     }
 }

@@ -67,8 +67,8 @@ final class MeshTrust {
         }
     }
 
-    /// The secret in a file. Release 0.1.0 treats a UTF-8 byte order mark as part of the secret, so
-    /// that form is included too.
+    /// The secret in a file. A member of 0.7.0 presents a UTF-8 byte order mark as part of the
+    /// secret, so that form is included too.
     static List<String> secrets(Path file) throws StartException {
         var secrets = new ArrayList<String>();
         try {

@@ -1,5 +1,7 @@
 package tocsin.gotemplate.value;
 
+import tocsin.duration.GoDuration;
+
 import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -21,7 +23,8 @@ public final class Times {
     /// `time.Duration`: an integer of nanoseconds.
     public static final GoType DURATION =
             GoType.named("time.Duration", GoType.INT64)
-                    .prints(value -> Durations.text(((Value.Int) value).value()))
+                    .prints(value ->
+                            GoDuration.format(Duration.ofNanos(((Value.Int) value).value())))
                     .method("Hours", ofDuration(Durations::hours))
                     .method("Minutes", ofDuration(Durations::minutes))
                     .method("Seconds", ofDuration(Durations::seconds))

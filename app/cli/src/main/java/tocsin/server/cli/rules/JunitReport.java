@@ -1,5 +1,7 @@
 package tocsin.server.cli.rules;
 
+import com.google.common.html.HtmlEscapers;
+
 import tocsin.rules.unittest.Failure;
 import tocsin.server.cli.command.CommandFiles;
 
@@ -44,9 +46,6 @@ final class JunitReport {
     }
 
     private static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+        return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

@@ -1,11 +1,10 @@
 package tocsin.server.api.prometheus;
 
+import com.google.common.hash.Hashing;
+
 import tocsin.rules.RuleGroupView;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /// A page of rule groups. The token is a hash of the next page's first group, which reveals a
@@ -60,13 +59,6 @@ record GroupPage(List<RuleGroupView> groups, String nextToken) {
     }
 
     private static String tokenOf(RuleGroupView group) {
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(group.spec().key().getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Hashing.sha256().hashString(group.spec().key(), StandardCharsets.UTF_8).toString();
     }
 }

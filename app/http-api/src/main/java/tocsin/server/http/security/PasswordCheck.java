@@ -3,6 +3,9 @@ package tocsin.server.http.security;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -37,8 +40,10 @@ final class PasswordCheck {
                     LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2Y));
 
     private final SecretKeySpec key;
-    private final RecentKeys admitted = new RecentKeys(CACHE_SIZE);
-    private final RecentKeys refused = new RecentKeys(CACHE_SIZE);
+    private final Cache<ByteBuffer, Boolean> admitted =
+            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CACHE_SIZE).build();
+    private final Cache<ByteBuffer, Boolean> refused =
+            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CACHE_SIZE).build();
     private final Semaphore running = new Semaphore(1, true);
     private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
@@ -60,10 +65,10 @@ final class PasswordCheck {
         String known = users.get(user);
         String hash = known == null ? dummyHash(users) : known;
         ByteBuffer digest = digest(user, hash, password);
-        if (admitted.contains(digest)) {
+        if (admitted.getIfPresent(digest) != null) {
             return Verdict.ADMITTED;
         }
-        if (refused.contains(digest)) {
+        if (refused.getIfPresent(digest) != null) {
             return Verdict.REFUSED;
         }
         if (!waiting.tryAcquire()) {
@@ -71,7 +76,7 @@ final class PasswordCheck {
         }
         try {
             boolean valid = compare(password, hash) && known != null;
-            (valid ? admitted : refused).add(digest);
+            (valid ? admitted : refused).put(digest, true);
             return valid ? Verdict.ADMITTED : Verdict.REFUSED;
         } finally {
             waiting.release();

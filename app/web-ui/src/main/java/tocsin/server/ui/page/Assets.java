@@ -1,5 +1,7 @@
 package tocsin.server.ui.page;
 
+import com.google.common.hash.Hashing;
+
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -17,8 +19,6 @@ import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -95,9 +95,9 @@ public final class Assets {
                 return null;
             }
             byte[] content = in.readAllBytes();
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
+            byte[] hash = Hashing.sha256().hashBytes(content).asBytes();
             return new Asset(content, HexFormat.of().formatHex(hash, 0, HASH_BYTES));
-        } catch (IOException | NoSuchAlgorithmException e) {
+        } catch (IOException e) {
             throw new IllegalStateException("cannot load the asset " + name, e);
         }
     }
