@@ -125,7 +125,7 @@ class MonitoringIT {
     @Test
     void everyAlertHasATestAndARunbook() throws IOException {
         String tests = read("alerts.test.yml");
-        String runbooks = Files.readString(ROOT.resolve("docs/guides/runbooks.md"));
+        String runbooks = Files.readString(ROOT.resolve("docs/guides/problems.md"));
         assertThat(matches("(?<=alert: )\\w+", read("alerts.yml")))
                 .isNotEmpty()
                 .allSatisfy(name -> {

@@ -16,8 +16,8 @@ import tocsin.server.ui.page.Rendering.Page;
 
 import java.util.Map;
 
-/// `/runbooks`, which the shipped alerts on Tocsin itself link to. It shows the manual's runbooks
-/// below the console's list of problems.
+/// `/runbooks`, which the shipped alerts on Tocsin itself link to. It shows the manual's reference
+/// of built-in alerts below the console's list of problems.
 @Path("/runbooks")
 @Scoped(Scoping.SHARED)
 public final class RunbooksPage {
@@ -32,7 +32,7 @@ public final class RunbooksPage {
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
         String page =
-                new String(ManualFiles.read("guides/runbooks.html").orElseThrow().bytes(), UTF_8);
+                new String(ManualFiles.read("guides/problems.html").orElseThrow().bytes(), UTF_8);
         // Every link to another page of the site starts with the way to its top folder.
         String html =
                 page.substring(
