@@ -60,12 +60,6 @@ public final class Errors implements ExceptionMapper<Throwable> {
         if (thrown instanceof RoleException) {
             return failed.shape().forbidden(String.valueOf(thrown.getMessage()));
         }
-        if (thrown instanceof OlderMembers.PresentException) {
-            return Response.fromResponse(
-                            failed.shape().overloaded(503, String.valueOf(thrown.getMessage())))
-                    .header(HttpHeaders.RETRY_AFTER, "30")
-                    .build();
-        }
         BoundedInput.TooLong tooLong = cause(thrown, BoundedInput.TooLong.class);
         if (tooLong != null) {
             return failed.shape().overloaded(413, String.valueOf(tooLong.getMessage()));

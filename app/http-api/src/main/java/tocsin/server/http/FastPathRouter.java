@@ -24,7 +24,6 @@ import java.util.Map;
 final class FastPathRouter extends Handler.Wrapper {
     private final Map<String, FastPathHandler> handlers = new HashMap<>();
     private final Roles roles;
-    private final OlderMembers olderMembers;
     private final Deadlines deadlines;
     private final BodyMemoryBudget bodies;
 
@@ -32,7 +31,6 @@ final class FastPathRouter extends Handler.Wrapper {
             String prefix,
             List<FastPathHandler> endpoints,
             Roles roles,
-            OlderMembers olderMembers,
             Deadlines deadlines,
             BodyMemoryBudget bodies) {
         for (FastPathHandler endpoint : endpoints) {
@@ -40,14 +38,13 @@ final class FastPathRouter extends Handler.Wrapper {
             handlers.put(prefix + endpoint.route().path() + "/", endpoint);
         }
         this.roles = roles;
-        this.olderMembers = olderMembers;
         this.deadlines = deadlines;
         this.bodies = bodies;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        return RequestScope.serve(request, olderMembers, () -> route(request, response, callback));
+        return RequestScope.serve(request, () -> route(request, response, callback));
     }
 
     private boolean route(Request request, Response response, Callback callback) throws Exception {

@@ -33,8 +33,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts a server without TLS or authentication.
     ///
-    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, the
-    ///   [OlderMembers], and Jetty wrappers around all requests
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
+    ///   wrappers around all requests
     /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
@@ -44,8 +44,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts a server.
     ///
-    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, the
-    ///   [OlderMembers], and Jetty wrappers around all requests
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
+    ///   wrappers around all requests
     /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings,
@@ -88,12 +88,9 @@ public final class HttpServer implements AutoCloseable {
         var components = new ArrayList<Object>(List.of(roles, new BodyLimits()));
         var wrappers = new ArrayList<Handler.Wrapper>();
         var handlers = new ArrayList<FastPathHandler>();
-        OlderMembers olderMembers = OlderMembers.NONE;
         for (Object resource : resources) {
             if (resource instanceof FastPathHandler handler) {
                 handlers.add(handler);
-            } else if (resource instanceof OlderMembers members) {
-                olderMembers = members;
             } else if (resource instanceof Handler.Wrapper wrapper) {
                 wrappers.add(wrapper);
             } else {
@@ -105,9 +102,7 @@ public final class HttpServer implements AutoCloseable {
                 .replace(_ ->
                         new ServletContainer(
                                 JerseyApplication.of(components, environment.getObjectMapper())));
-        var router =
-                new FastPathRouter(
-                        settings.prefix(), handlers, roles, olderMembers, deadlines, bodies);
+        var router = new FastPathRouter(settings.prefix(), handlers, roles, deadlines, bodies);
         var factory = new JettyFactory(settings, security, router, metrics);
         Server jetty = factory.build(environment);
         wrappers.forEach(jetty::insertHandler);

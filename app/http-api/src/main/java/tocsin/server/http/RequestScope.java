@@ -22,25 +22,19 @@ public final class RequestScope {
 
     private final Caller caller;
     private final Optional<Scope> tenant;
-    private final OlderMembers olderMembers;
     private @Nullable Grant granted;
 
-    private RequestScope(Caller caller, Optional<Scope> tenant, OlderMembers olderMembers) {
+    private RequestScope(Caller caller, Optional<Scope> tenant) {
         this.caller = caller;
         this.tenant = tenant;
-        this.olderMembers = olderMembers;
     }
 
-    static <T> T serve(
-            Request request,
-            OlderMembers olderMembers,
-            ScopedValue.CallableOp<T, Exception> handler)
+    static <T> T serve(Request request, ScopedValue.CallableOp<T, Exception> handler)
             throws Exception {
         var scope =
                 new RequestScope(
                         Caller.of(request.getAttribute(Caller.ATTRIBUTE)),
-                        Optional.ofNullable((Scope) request.getAttribute(TENANT)),
-                        olderMembers);
+                        Optional.ofNullable((Scope) request.getAttribute(TENANT)));
         return ScopedValue.where(CURRENT, scope).call(handler);
     }
 
@@ -49,10 +43,7 @@ public final class RequestScope {
     public static <T, X extends Throwable> T within(
             Optional<Scope> scope, ScopedValue.CallableOp<T, X> work) throws X {
         var fixed =
-                new RequestScope(
-                        CURRENT.isBound() ? caller() : Caller.ANONYMOUS,
-                        Optional.empty(),
-                        OlderMembers.NONE);
+                new RequestScope(CURRENT.isBound() ? caller() : Caller.ANONYMOUS, Optional.empty());
         fixed.granted = new Grant(Role.VIEWER, scope);
         return ScopedValue.where(CURRENT, fixed).call(work);
     }
@@ -114,9 +105,6 @@ public final class RequestScope {
         }
         if (scoping == Scoping.REFUSED && used.scope().isPresent()) {
             throw new RoleException(caller, used, "this concerns all teams");
-        }
-        if (scoping == Scoping.CONFINED && used.scope().isPresent() && needed != Role.SENDER) {
-            olderMembers.requireNone();
         }
         return used;
     }

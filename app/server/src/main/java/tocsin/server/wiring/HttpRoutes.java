@@ -108,7 +108,6 @@ import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
-import tocsin.server.http.OlderMembers;
 import tocsin.server.member.Member;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.metrics.GaugeReading;
@@ -174,7 +173,6 @@ record HttpRoutes(
         var inbox = new Inbox(member.pipeline().loop());
         List<Object> pages = new ArrayList<>();
         pages.add(new Errors(List.of(conventions, promConventions)));
-        pages.add(new OlderMembers(member.mesh()::peersWithoutScopes));
         pages.add(conventions);
         pages.add(promConventions);
         pages.addAll(alertmanagerApi());

@@ -16,7 +16,6 @@ import tocsin.server.http.EndedSessions;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
-import tocsin.server.http.OlderMembers;
 import tocsin.server.http.OtherSites;
 import tocsin.server.http.OwnNames;
 import tocsin.server.http.RequestScope;
@@ -45,8 +44,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// A server on loopback with a web configuration, whose route `/whoami` names the caller.
 public final class SecuredServer implements AutoCloseable {
     static final String EXTERNAL_URL = "https://tocsin.example/alerts";
-
-    volatile List<String> olderMembers = List.of();
 
     private final Network network;
     private final HttpServer server;
@@ -104,7 +101,6 @@ public final class SecuredServer implements AutoCloseable {
                                 new Errors(List.of()),
                                 new WhoAmI(),
                                 new Samples(),
-                                new OlderMembers(() -> olderMembers),
                                 new tocsin.server.http.MetricsPage(metrics)),
                         metrics);
     }

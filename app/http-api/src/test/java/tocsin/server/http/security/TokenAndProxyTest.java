@@ -82,26 +82,6 @@ trusted_proxy:
     }
 
     @Test
-    void besideAnOlderMemberAScopedCallerCanOnlySend() throws Exception {
-        configure(
-                "bearer_tokens: {shop: {token: %1$s, role: admin, scope: {team: shop}}, all: {token: %1$sx}}"
-                        .formatted(TOKEN));
-        server.olderMembers = List.of("old-1");
-        try {
-            var refused = server.send("GET", "/whoami", BEARER);
-
-            assertThat(refused.statusCode()).isEqualTo(503);
-            assertThat(refused.body()).contains("upgraded or removed: old-1");
-            assertThat(server.send("POST", "/whoami", BEARER).statusCode()).isEqualTo(503);
-            assertThat(server.send("POST", "/samples", BEARER).body()).isEqualTo("stored");
-            assertThat(server.whoAmI("Authorization", BEARER[1] + "x")).isEqualTo("all viewer");
-        } finally {
-            server.olderMembers = List.of();
-        }
-        assertThat(server.whoAmI(BEARER)).isEqualTo("shop admin team=\"shop\"");
-    }
-
-    @Test
     void aTokenFollowsItsFile() throws Exception {
         Path file = Files.writeString(folder.resolve("token"), "\ufeff" + TOKEN + "\r\n");
         configure("bearer_tokens: {prometheus: {token_file: token, role: editor}}");
