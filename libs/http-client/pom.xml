@@ -13,8 +13,6 @@
 
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
-    <!-- Only for the released signatures of HttpSender.deliver and Answers, which return notify.Delivery. -->
-    <dependency><groupId>io.tocsin</groupId><artifactId>alert-pipeline</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-client</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-client</artifactId></dependency>

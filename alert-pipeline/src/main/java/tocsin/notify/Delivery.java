@@ -1,7 +1,12 @@
 package tocsin.notify;
 
+import tocsin.history.internal.detail.KeptAlerts;
+import tocsin.receipt.internal.Ticket;
+
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The result of one send. Expected failures are values; only bugs throw.
 public sealed interface Delivery {
@@ -10,10 +15,53 @@ public sealed interface Delivery {
     /// @param receiverData state for the group's next notification, such as the ID of a message to
     ///   update; replicated with the notification log
     /// @param reply a summary of the response for the history, without secrets
-    record Delivered(Map<String, String> receiverData, String reply) implements Delivery {
-        /// Copies the data.
+    /// @param ticket identifies a request whose outcome the provider will report later
+    /// @param kept which alerts the payload had, if it left some out
+    /// @param deferred the recipients that the server deferred while it accepted others
+    /// @param templateError why a field was replaced or left empty; empty if no template failed
+    record Delivered(
+            Map<String, String> receiverData,
+            String reply,
+            Optional<Ticket> ticket,
+            Optional<KeptAlerts> kept,
+            List<String> deferred,
+            String templateError)
+            implements Delivery {
+        /// Copies the collections.
         public Delivered {
             receiverData = Map.copyOf(receiverData);
+            deferred = List.copyOf(deferred);
+        }
+
+        /// A complete notification that all recipients have accepted.
+        public Delivered(Map<String, String> receiverData, String reply) {
+            this(receiverData, reply, Optional.empty(), Optional.empty(), List.of(), "");
+        }
+
+        public Delivered withReceiverData(Map<String, String> data) {
+            return new Delivered(data, reply, ticket, kept, deferred, templateError);
+        }
+
+        public Delivered withReply(String text) {
+            return new Delivered(receiverData, text, ticket, kept, deferred, templateError);
+        }
+
+        public Delivered withTicket(Ticket accepted) {
+            return new Delivered(
+                    receiverData, reply, Optional.of(accepted), kept, deferred, templateError);
+        }
+
+        public Delivered withKept(KeptAlerts alerts) {
+            return new Delivered(
+                    receiverData, reply, ticket, Optional.of(alerts), deferred, templateError);
+        }
+
+        public Delivered withDeferred(List<String> addresses) {
+            return new Delivered(receiverData, reply, ticket, kept, addresses, templateError);
+        }
+
+        public Delivered withTemplateError(String error) {
+            return new Delivered(receiverData, reply, ticket, kept, deferred, error);
         }
     }
 

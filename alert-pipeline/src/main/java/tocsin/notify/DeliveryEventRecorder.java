@@ -200,11 +200,11 @@ final class DeliveryEventRecorder {
                 new Detail.Sent(
                         write.result().reply(),
                         runner.recordsOnly(),
-                        runner.details().kept(),
+                        runner.acceptedResult().flatMap(Delivery.Delivered::kept),
                         escalation,
                         String.join(" and ", sent.despite()),
                         sent.late().size(),
-                        runner.details().templateError());
+                        runner.acceptedResult().map(Delivery.Delivered::templateError).orElse(""));
         List<Fingerprint> alerts = fingerprints(sent.alerts());
         alerts.sort(Comparator.comparing(id -> !sent.firing().contains(id)));
         history.add(

@@ -19,7 +19,6 @@ import tocsin.notify.delivery.Effect;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.notify.lease.LeaseResult;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
@@ -89,7 +88,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private Optional<DeferredPlan> deferred = Optional.empty();
 
     /// The request that the receiver has accepted, until it is written to the notification log.
-    private Optional<Request> accepted = Optional.empty();
+    private Optional<Accepted> accepted = Optional.empty();
 
     /// The notification log's entry when the request in flight started. This member's record
     /// replaces only that, so that an entry which a peer writes meanwhile is kept.
@@ -108,8 +107,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     ///
     /// @param retried present if the request went only to the deferred recipients of an earlier
     ///   mail
-    private record Request(
-            Notification notification, Optional<DeferredPlan> retried, SendDetails details) {}
+    private record Accepted(Optional<DeferredPlan> retried, Delivery.Delivered result) {}
 
     /// What a runner needs from [Notifications], which holds all runners.
     interface Owner extends DeliveryListener {
@@ -153,15 +151,14 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return pending;
     }
 
-    /// Returns the details of the send that the receiver has accepted, or empty details if there is
-    /// none.
-    SendDetails details() {
-        return accepted.map(Request::details).orElseGet(SendDetails::new);
+    /// The result of the send that the receiver has accepted, until it is recorded.
+    Optional<Delivery.Delivered> acceptedResult() {
+        return accepted.map(Accepted::result);
     }
 
     /// Whether the send that the receiver has accepted went only to deferred recipients.
     boolean wasRetryOfDeferred() {
-        return accepted.flatMap(Request::retried).isPresent();
+        return accepted.flatMap(Accepted::retried).isPresent();
     }
 
     /// Whether only deferred recipients wait, so that the notification counts as delivered.
@@ -402,10 +399,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                                 onlyRecipients,
                                 target(),
                                 () -> integration,
-                                (result, details) ->
-                                        answered(
-                                                new Request(notification, retried, details),
-                                                result)));
+                                result -> answered(notification, retried, result)));
     }
 
     private Notification notification(Plan.Send send) {
@@ -414,20 +408,16 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     }
 
     /// Turns the result of a request into an event for the machine.
-    private void answered(Request request, Delivery result) {
-        hasFailed = !(result instanceof Delivery.Delivered) && request.retried().isEmpty();
-        if (result instanceof Delivery.Delivered(var data, String reply)) {
-            accepted = Optional.of(request);
+    private void answered(Notification sent, Optional<DeferredPlan> retried, Delivery result) {
+        hasFailed = !(result instanceof Delivery.Delivered) && retried.isEmpty();
+        if (result instanceof Delivery.Delivered delivered) {
+            accepted = Optional.of(new Accepted(retried, delivered));
             boolean hasDeferred =
-                    request.retried().isEmpty()
-                            && store.deferred()
-                                    .add(key, request.notification(), request.details().deferred());
-            post(
-                    new DeliveryEvent.Delivered(
-                            data,
-                            hasDeferred ? reply + "; deferred recipients will be retried" : reply));
-        } else if (request.retried().isPresent()) {
-            post(event(retryFailed(request.retried().get(), result)));
+                    retried.isEmpty() && store.deferred().add(key, sent, delivered.deferred());
+            String note = hasDeferred ? "; deferred recipients will be retried" : "";
+            post(new DeliveryEvent.Delivered(delivered.receiverData(), delivered.reply() + note));
+        } else if (retried.isPresent()) {
+            post(event(retryFailed(retried.get(), result)));
         } else {
             post(event(result));
         }
@@ -483,8 +473,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     private static DeliveryEvent event(Delivery result) {
         return switch (result) {
-            case Delivery.Delivered(var data, var reply) ->
-                    new DeliveryEvent.Delivered(data, reply);
+            case Delivery.Delivered delivered ->
+                    new DeliveryEvent.Delivered(delivered.receiverData(), delivered.reply());
             case Delivery.TryLater(var pause, var reason, var cause, boolean inDoubt) ->
                     new DeliveryEvent.SendFailed(
                             new SendFailure(
@@ -507,7 +497,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
         Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
         logAtSend = null;
-        Optional<Request> request = accepted;
+        Optional<Accepted> request = accepted;
         boolean wasRetry = wasRetryOfDeferred();
         accepted = Optional.empty();
         CompletionStage<WriteResult> write =
@@ -522,10 +512,10 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         write.thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
     }
 
-    private CompletionStage<WriteResult> recordRetry(Request request) {
+    private CompletionStage<WriteResult> recordRetry(Accepted request) {
         DeferredPlan sent = request.retried().orElseThrow();
         store.recordUnsent(key, sent.muted(), pending.repeatInterval());
-        return store.deferred().retried(key, sent.waiting(), request.details().deferred());
+        return store.deferred().retried(key, sent.waiting(), request.result().deferred());
     }
 
     private Sender.SharedPermit takePermit() {

@@ -76,8 +76,8 @@ public record Integration(
 
     private record Substitute(Notifier to) implements Notifier {
         @Override
-        public Delivery send(Notification notification) throws InterruptedException {
-            return to.send(notification);
+        public Delivery send(SendRequest request) throws InterruptedException {
+            return to.send(request);
         }
 
         @Override
@@ -87,7 +87,7 @@ public record Integration(
     }
 
     /// Empty unless the provider reports the outcome of a request later.
-    Optional<FollowUp> followUp() {
-        return notifier.unwrap(FollowUp.class);
+    public Optional<FollowUp> followUp() {
+        return notifier.followUp();
     }
 }

@@ -1,12 +1,14 @@
 package tocsin.notify;
 
+import tocsin.receipt.internal.FollowUp;
+
 import java.util.Optional;
 
 /// Sends notifications to one integration. The implementations are in `notifiers`.
 public interface Notifier {
     /// Makes one attempt. Runs on its own virtual thread and may block until its timeout. Expected
     /// failures are returned, not thrown.
-    Delivery send(Notification notification) throws InterruptedException;
+    Delivery send(SendRequest request) throws InterruptedException;
 
     /// Whether the target depends on the notification, as with a templated URL. Each target then
     /// has its own pauses and failure state, and groups are never combined in a digest.
@@ -32,9 +34,8 @@ public interface Notifier {
         return false;
     }
 
-    /// Returns the integration as `type`, an interface of an `internal` package, if it implements
-    /// that. A notifier that wraps another should delegate this.
-    default <T> Optional<T> unwrap(Class<T> type) {
+    /// Empty unless the provider reports the outcome of a request later.
+    default Optional<FollowUp> followUp() {
         return Optional.empty();
     }
 }

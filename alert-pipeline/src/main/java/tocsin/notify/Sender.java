@@ -5,7 +5,6 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.outbox.OutboxMetrics;
 import tocsin.outbox.Place;
 import tocsin.outbox.internal.Permit;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -53,7 +51,7 @@ record Sender(
             List<String> recipients,
             Optional<String> target,
             Supplier<Integration> current,
-            BiConsumer<Delivery, SendDetails> done) {}
+            Consumer<Delivery> done) {}
 
     /// A permit for the deliveries of one request, of which a digest has several. Each of them
     /// either joins or withdraws. The permit is then returned exactly once.
@@ -99,23 +97,24 @@ record Sender(
         Integration integration = request.parts.getFirst().current().get();
         Instant now = loop.now();
         long start = loop.monotonicNanos();
-        SendDetails details = details(parts);
+
         Consumer<Delivery> finish =
                 result ->
                         mailbox.execute(() -> {
-                            details.ticket()
-                                    .ifPresent(ticket ->
-                                            tickets.accepted(
-                                                    request.destination.place(),
-                                                    ticket,
-                                                    notifications(parts),
-                                                    now));
+                            if (result instanceof Delivery.Delivered delivered) {
+                                Place place = request.destination.place();
+                                delivered
+                                        .ticket()
+                                        .ifPresent(ticket ->
+                                                tickets.accepted(
+                                                        place, ticket, notifications(parts), now));
+                            }
                             var took = Duration.ofNanos(loop.monotonicNanos() - start);
-                            finish(request, integration, result, details, took);
+                            finish(request, integration, result, took);
                         });
         try {
             threads.execute(() -> {
-                Delivery result = call(integration.notifier(), parts, details, now);
+                Delivery result = call(integration.notifier(), parts, now);
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
@@ -123,10 +122,9 @@ record Sender(
         }
     }
 
-    private static Delivery call(
-            Notifier notifier, List<Part> parts, SendDetails details, Instant now) {
+    private static Delivery call(Notifier notifier, List<Part> parts, Instant now) {
         try {
-            return details.during(() -> notifier.send(payload(parts, now)));
+            return notifier.send(request(parts, now));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.TryLater(
@@ -134,6 +132,11 @@ record Sender(
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             return internalError(parts.getFirst().notification().receiver(), e);
         }
+    }
+
+    private static SendRequest request(List<Part> parts, Instant now) {
+        SendContext context = SendContext.of(parts.stream().map(Part::context).toList());
+        return new SendRequest(payload(parts, now), context, recipients(parts), Map.of());
     }
 
     private static Notification payload(List<Part> parts, Instant now) {
@@ -144,11 +147,6 @@ record Sender(
 
     private static List<Notification> notifications(List<Part> parts) {
         return parts.stream().map(Part::notification).toList();
-    }
-
-    private static SendDetails details(List<Part> parts) {
-        return new SendDetails(
-                SendContext.of(parts.stream().map(Part::context).toList()), recipients(parts));
     }
 
     private static List<String> recipients(List<Part> parts) {
@@ -163,12 +161,8 @@ record Sender(
                 Delivery.Reason.OTHER, "internal error: " + cause.getClass().getSimpleName());
     }
 
-    private void finish(
-            SharedPermit request,
-            Integration used,
-            Delivery response,
-            SendDetails details,
-            Duration took) {
+    private void finish(SharedPermit request, Integration used, Delivery response, Duration took) {
+
         List<Part> parts = request.parts;
         Place place = request.destination.place();
         Part first = parts.getFirst();
@@ -177,16 +171,15 @@ record Sender(
                         ? response
                         : ofReplacedDestination(response);
 
-        if (parts.size() > 1 && result instanceof Delivery.Delivered(_, String reply)) {
+        if (parts.size() > 1 && result instanceof Delivery.Delivered delivered) {
             outboxMetrics.digested(place, parts.size());
-
+            Delivery.Delivered digest = delivered.withReply("in a digest: " + delivered.reply());
             for (Part part : parts) {
                 // A group's next notification continues its own thread, not the digest's.
-                Map<String, String> own = part.notification().receiverData();
-                part.done().accept(new Delivery.Delivered(own, "in a digest: " + reply), details);
+                part.done().accept(digest.withReceiverData(part.notification().receiverData()));
             }
         } else {
-            parts.forEach(part -> part.done().accept(result, details));
+            parts.forEach(part -> part.done().accept(result));
         }
         if (recipients(parts).isEmpty()) {
             metrics.attempted(

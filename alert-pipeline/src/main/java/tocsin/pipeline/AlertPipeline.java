@@ -745,11 +745,9 @@ public final class AlertPipeline {
         return acks;
     }
 
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
-    ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(type == Replies.class ? replies() : new Host());
+    /// What schedules, heartbeats and problems need of the pipeline.
+    public OnCallHost onCallHost() {
+        return new Host();
     }
 
     private final class Host implements OnCallHost {
@@ -800,7 +798,8 @@ public final class AlertPipeline {
         }
     }
 
-    private Replies replies() {
+    /// Applies what recipients reply to calls and messages.
+    public Replies replies() {
         return new Replies(receipts, acks, alerts::get, escalations::personOf, loop::now);
     }
 

@@ -10,7 +10,6 @@ import tocsin.oncall.internal.CalendarEvent;
 import tocsin.oncall.internal.CalendarSchema;
 import tocsin.oncall.internal.Calendars;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Roster;
@@ -68,7 +67,7 @@ final class CalendarsTest {
                             member.replication,
                             member.own,
                             member.peers(),
-                            member.pipeline.unwrap(OnCallHost.class).rosters(),
+                            member.pipeline.onCallHost().rosters(),
                             (_, _, from, until) -> {
                                 fetchers.add(name);
                                 if (fails.test(name)) {
@@ -82,7 +81,7 @@ final class CalendarsTest {
                             member.own,
                             new OnCallMetrics(
                                     new PrometheusRegistry(),
-                                    member.pipeline.unwrap(OnCallHost.class).rosters(),
+                                    member.pipeline.onCallHost().rosters(),
                                     member.own::now)));
             use(name, 1);
             calendars.get(name).start();
@@ -105,12 +104,7 @@ final class CalendarsTest {
     }
 
     private Roster roster(String member) {
-        return members.get(member)
-                .pipeline
-                .unwrap(OnCallHost.class)
-                .rosters()
-                .get("db")
-                .orElseThrow();
+        return members.get(member).pipeline.onCallHost().rosters().get("db").orElseThrow();
     }
 
     private void assertOnCall(String person) {

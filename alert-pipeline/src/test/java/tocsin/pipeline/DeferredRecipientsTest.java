@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.history.Event;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
-import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
@@ -40,7 +39,7 @@ final class DeferredRecipientsTest {
 
     @BeforeEach
     void fire() {
-        world.answer = this::receive;
+        world.answerRequest = this::receive;
         world.outbox =
                 World.outbox(
                         Optional.empty(),
@@ -244,9 +243,9 @@ final class DeferredRecipientsTest {
         members.put(name, world.start(name, world.config(route)));
     }
 
-    private Delivery receive(Notification sent) {
-        String state = sent.isFiring() ? "firing" : "resolved";
-        if (SendDetails.current().isFor("duty")) {
+    private Delivery receive(SendRequest request) {
+        String state = request.notification().isFiring() ? "firing" : "resolved";
+        if (request.isFor("duty")) {
             duty.add(Duration.between(world.start, world.loop.now()).toSeconds() + "s " + state);
         } else if (full) {
             return refusal;
@@ -254,7 +253,7 @@ final class DeferredRecipientsTest {
         if (!full) {
             away.add(state);
         }
-        SendDetails.current().setDeferred(full ? List.of("away") : List.of());
-        return new Delivery.Delivered(Map.of(), "ok");
+        return new Delivery.Delivered(Map.of(), "ok")
+                .withDeferred(full ? List.of("away") : List.of());
     }
 }

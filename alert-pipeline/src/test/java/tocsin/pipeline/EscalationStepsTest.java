@@ -11,7 +11,6 @@ import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Rotation;
@@ -148,7 +147,7 @@ final class EscalationStepsTest {
     private void replace(Member member, String person, String by) {
         var _ =
                 member.pipeline
-                        .unwrap(OnCallHost.class)
+                        .onCallHost()
                         .rosters()
                         .add(
                                 db(),

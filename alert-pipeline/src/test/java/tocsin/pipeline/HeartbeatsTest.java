@@ -12,7 +12,6 @@ import tocsin.labels.Matcher;
 import tocsin.oncall.internal.Heartbeat;
 import tocsin.oncall.internal.HeartbeatSchema;
 import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OnCallMetrics;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -60,10 +59,10 @@ final class HeartbeatsTest {
                             member.replication,
                             member.own,
                             member.peers(),
-                            member.pipeline.unwrap(OnCallHost.class).notices(""),
+                            member.pipeline.onCallHost().notices(""),
                             new OnCallMetrics(
                                     new PrometheusRegistry(),
-                                    member.pipeline.unwrap(OnCallHost.class).rosters(),
+                                    member.pipeline.onCallHost().rosters(),
                                     member.own::now));
             member.pipeline.onArrival(heartbeats::arrived);
             heartbeats.use(Map.of("job", job));

@@ -143,7 +143,7 @@ final class OnCallWorld {
     }
 
     OnCallHost host() {
-        return first().pipeline.unwrap(OnCallHost.class);
+        return first().pipeline.onCallHost();
     }
 
     /// Adds members.
@@ -151,7 +151,7 @@ final class OnCallWorld {
         int known = members.size();
         for (int i = known; i < known + count; i++) {
             Member member = world.start("m" + i, config());
-            OnCallHost host = member.pipeline.unwrap(OnCallHost.class);
+            OnCallHost host = member.pipeline.onCallHost();
             failures.put(
                     member,
                     new ProblemMonitor(

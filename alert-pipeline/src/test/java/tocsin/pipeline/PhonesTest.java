@@ -14,9 +14,8 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Person;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Rotation;
@@ -63,7 +62,7 @@ final class PhonesTest {
     private Optional<Duration> every = Optional.empty();
     private FollowUp.Result outcome = REACHED;
     private Consumer<Member> load = _ -> {};
-    private final Map<Notification, SendDetails> details = new HashMap<>();
+    private final Map<Notification, SendRequest> requests = new HashMap<>();
     private int failures;
     private boolean sendResolved;
 
@@ -126,7 +125,8 @@ final class PhonesTest {
         var notifier =
                 new Notifier() {
                     @Override
-                    public Delivery send(Notification notification) {
+                    public Delivery send(SendRequest request) {
+                        Notification notification = request.notification();
                         if (name.equals("first") && refused.contains(world.sender)) {
                             return OnCallWorld.REFUSED;
                         }
@@ -143,14 +143,14 @@ final class PhonesTest {
                                                         .toSeconds(),
                                                 name,
                                                 notification.alerts().size()));
-                        details.put(notification, SendDetails.current());
-                        SendDetails.current().setTicket(new Ticket(id, "reply-" + id));
-                        return new Delivery.Delivered(Map.of(), "queued");
+                        requests.put(notification, request);
+                        return new Delivery.Delivered(Map.of(), "queued")
+                                .withTicket(new Ticket(id, "reply-" + id));
                     }
 
                     @Override
-                    public <T> Optional<T> unwrap(Class<T> type) {
-                        return Optional.of(type.cast(followUp));
+                    public Optional<FollowUp> followUp() {
+                        return Optional.of(followUp);
                     }
                 };
         return new Receiver(name, List.of(new Integration("twilio", 0, sendResolved, notifier)));
@@ -593,7 +593,7 @@ final class PhonesTest {
     }
 
     private Urgency lastUrgency(Alert alert) {
-        return details.get(accepted.getLast()).urgency(alert);
+        return requests.get(accepted.getLast()).urgency(alert);
     }
 
     @ParameterizedTest
@@ -608,7 +608,7 @@ final class PhonesTest {
         if (expected == Urgency.ACKNOWLEDGED) {
             var _ = member.pipeline.acks().put(alert, "ana", "", Duration.ofHours(1));
         } else if (expected == Urgency.REASSIGNED) {
-            Rosters rosters = member.pipeline.unwrap(OnCallHost.class).rosters();
+            Rosters rosters = member.pipeline.onCallHost().rosters();
             var _ =
                     rosters.add(
                             rosters.get("db").orElseThrow().schedule(),
@@ -648,7 +648,7 @@ final class PhonesTest {
     private Replies.Result reply(Member member, String receiver, String key) {
         var result =
                 member.pipeline
-                        .unwrap(Replies.class)
+                        .replies()
                         .acknowledge(Set.of(new Place(receiver, "twilio", 0)), key, "")
                         .toCompletableFuture();
         world.advance(1);

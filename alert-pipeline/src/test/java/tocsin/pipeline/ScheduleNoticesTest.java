@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Rotation;
 import tocsin.oncall.internal.Schedule;
 import tocsin.oncall.internal.ScheduleNotices;
@@ -68,9 +67,9 @@ final class ScheduleNoticesTest {
             new ScheduleNotices(
                             member.replication,
                             member.own,
-                            member.pipeline.unwrap(OnCallHost.class).rosters(),
+                            member.pipeline.onCallHost().rosters(),
                             roster -> ScheduleProblem.of(roster, world.loop.now()),
-                            member.pipeline.unwrap(OnCallHost.class).notices(""))
+                            member.pipeline.onCallHost().notices(""))
                     .start();
             members.add(member);
         }

@@ -16,6 +16,7 @@ import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
+import tocsin.notify.SendRequest;
 import tocsin.notify.plan.MuteAction;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
@@ -58,6 +59,10 @@ final class World {
 
     boolean recordsOnly;
     Function<Notification, Delivery> answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+
+    /// Replaces [#answer] in a test that needs the whole request.
+    Function<SendRequest, Delivery> answerRequest = request -> answer.apply(request.notification());
+
     Duration sendTakes = Duration.ZERO;
     final Map<String, Duration> slowSenders = new HashMap<>();
 
@@ -338,9 +343,9 @@ final class World {
         }
 
         @Override
-        public Delivery send(Notification notification) {
-            requests.add(notification);
-            return receive(notification);
+        public Delivery send(SendRequest request) {
+            requests.add(request.notification());
+            return receive(request);
         }
 
         @Override
@@ -359,11 +364,12 @@ final class World {
         send.run();
     }
 
-    private Delivery receive(Notification notification) {
+    private Delivery receive(SendRequest request) {
+        Notification notification = request.notification();
         Delivery delivery =
                 refuses.test(sender)
                         ? new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, "no route")
-                        : answer.apply(notification);
+                        : answerRequest.apply(request);
         senders.computeIfAbsent(notification.groupKey(), _ -> new HashSet<>()).add(sender);
         sent.add(
                 "%ss %s, %s: %s%s"

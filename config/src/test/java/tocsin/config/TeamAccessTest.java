@@ -19,6 +19,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 import tocsin.yaml.Problems;
 
 import java.net.InetAddress;
@@ -130,16 +131,17 @@ final class TeamAccessTest {
                             .getFirst()
                             .notifier()
                             .send(
-                                    new Notification(
-                                            "g",
-                                            "shop/a",
-                                            labels,
-                                            Labels.EMPTY,
-                                            List.of(alert),
-                                            "",
-                                            now,
-                                            Map.of(),
-                                            "k"));
+                                    SendRequest.first(
+                                            new Notification(
+                                                    "g",
+                                                    "shop/a",
+                                                    labels,
+                                                    Labels.EMPTY,
+                                                    List.of(alert),
+                                                    "",
+                                                    now,
+                                                    Map.of(),
+                                                    "k")));
         } finally {
             sns.stop(0);
         }

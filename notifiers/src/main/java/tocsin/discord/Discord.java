@@ -1,10 +1,10 @@
 package tocsin.discord;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
@@ -20,7 +20,7 @@ import tocsin.layout.internal.MessageProvider;
 import tocsin.layout.internal.Preview;
 import tocsin.layout.internal.Room;
 import tocsin.notify.Delivery;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -52,24 +52,24 @@ record Discord(
     /// @param preview what a reader sees of the embed; a send does not need it
     private record Embed(String title, String description, int color, Supplier<Preview> preview) {}
 
-    private Embed embed(Notification notification, Renderer render) throws InterruptedException {
+    private Embed embed(SendRequest request, Renderer render) throws InterruptedException {
         if (layout.isPresent()) {
-            return embed(layout.get(), notification, render);
+            return embed(layout.get(), request, render);
         }
         String description = render.fit(render.text(message), MESSAGE);
         String heading = Cut.toRunes(render.title(title, description), TITLE_RUNES);
-        int color = notification.isFiring() ? RED : GREEN;
+        int color = request.notification().isFiring() ? RED : GREEN;
         return new Embed(heading, description, color, () -> Preview.of(heading, description));
     }
 
-    private Embed embed(Layout builtIn, Notification notification, Renderer render)
+    private Embed embed(Layout builtIn, SendRequest request, Renderer render)
             throws InterruptedException {
         String own =
                 builtIn.isReplaced(Layout.Part.ALERTS)
                         ? render.fit(render.text(message), MESSAGE)
                         : "";
         Room room = Room.ofChat(each -> DiscordFormat.DESCRIPTION.allows(description(own, each)));
-        Message drawn = builtIn.around(own, notification, room);
+        Message drawn = builtIn.around(own, request, room);
         String heading = builtIn.title(drawn, title, render, DiscordFormat.INSTANCE::escape);
         return new Embed(
                 Cut.toRunes(drawn.tone().mark(heading), TITLE_RUNES),
@@ -91,15 +91,15 @@ record Discord(
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer plain) throws InterruptedException {
-        return embed(notification, escaping(plain)).preview().get();
+    public Preview preview(SendRequest request, Renderer plain) throws InterruptedException {
+        return embed(request, escaping(plain)).preview().get();
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer plain)
+    public Delivery send(SendRequest request, Renderer plain)
             throws IOException, InterruptedException {
         Renderer render = escaping(plain);
-        Embed drawn = embed(notification, render);
+        Embed drawn = embed(request, render);
         var embed =
                 new JsonObject()
                         .with("title", drawn.title())

@@ -21,7 +21,7 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Sends one mail for each notification. A recipient that is rejected or deferred does not stop the
-/// others. Its [SendDetails] name the deferred ones, whom the pipeline retries alone.
+/// others. Its result names the deferred ones, whom the pipeline retries alone.
 final class Email implements MessageProvider {
     private final EmailSettings settings;
     private final Network network;
@@ -56,25 +56,26 @@ final class Email implements MessageProvider {
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        return send(notification, render, true);
+        return send(request, render, true);
     }
 
-    private Delivery send(Notification notification, Renderer render, boolean mayRenewToken)
+    private Delivery send(SendRequest request, Renderer render, boolean mayRenewToken)
             throws WordingException, IOException, InterruptedException {
+        Notification notification = request.notification();
         Mailbox from = sender(render);
 
         Set<String> seen = new HashSet<>();
         List<Mailbox> pending =
                 recipients(render).stream()
-                        .filter(each -> SendDetails.current().isFor(each.address()))
+                        .filter(each -> request.isFor(each.address()))
                         .filter(each -> seen.add(each.address()))
                         .toList();
         if (pending.isEmpty()) {
             return new Refused(Reason.OTHER, "the deferred addresses are no longer recipients");
         }
-        Content content = content(notification, render);
+        Content content = content(request, render);
         SmtpConnection connection = connection(from, pending);
         try {
             connection.open(settings.login(), network.destinations());
@@ -106,7 +107,7 @@ final class Email implements MessageProvider {
         } finally {
             connection.disconnect();
         }
-        return send(notification, render, false);
+        return send(request, render, false);
     }
 
     @Override
@@ -115,8 +116,8 @@ final class Email implements MessageProvider {
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
-        Content content = content(notification, render);
+    public Preview preview(SendRequest request, Renderer render) throws InterruptedException {
+        Content content = content(request, render);
         String text = content.body().text();
         return new Preview(
                 content.subject(),
@@ -128,14 +129,14 @@ final class Email implements MessageProvider {
 
     private record Content(String subject, MailBody body) {}
 
-    private Content content(Notification notification, Renderer render)
-            throws InterruptedException {
+    private Content content(SendRequest request, Renderer render) throws InterruptedException {
+        Notification notification = request.notification();
         MailBody own = MailBody.render(settings, render);
         MailLayout layout = settings.layout().orElse(null);
         if (layout == null) {
             return new Content(subject(render), withLinks(own, notification));
         }
-        Message message = layout.compose(notification);
+        Message message = layout.compose(request);
         return new Content(
                 layout.layout().isReplaced(Layout.Part.HEADING)
                         ? subject(render)
@@ -212,8 +213,10 @@ final class Email implements MessageProvider {
                     ? new Refused(SmtpFailure.reason(replies.getFirst().code()), error)
                     : new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error);
         }
-        SendDetails.current().setDeferred(deferred);
+
         return new Delivered(
-                Map.of(), rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
+                        Map.of(),
+                        rejected.isEmpty() ? lastReply : "delivered, except to " + rejected)
+                .withDeferred(deferred);
     }
 }

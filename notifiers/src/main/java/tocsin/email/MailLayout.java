@@ -9,7 +9,7 @@ import tocsin.layout.internal.Block;
 import tocsin.layout.internal.Layout;
 import tocsin.layout.internal.Message;
 import tocsin.layout.internal.Room;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -70,8 +70,8 @@ record MailLayout(Layout layout) {
         }
     }
 
-    Message compose(Notification notification) throws InterruptedException {
-        return layout.compose(notification, ROOM);
+    Message compose(SendRequest request) throws InterruptedException {
+        return layout.compose(request, ROOM);
     }
 
     /// Quoted-printable takes three bytes for `=` and for each byte beyond ASCII.

@@ -2,10 +2,10 @@ package tocsin.incidentio;
 
 import tocsin.alert.Alert;
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
@@ -16,6 +16,7 @@ import tocsin.integration.WebhookBody;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -48,8 +49,9 @@ record IncidentIo(
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
+        Notification notification = request.notification();
         var whole = new WebhookBody(notification, maxAlerts, externalUrl);
         Map<String, String> values = metadata(render.forPayload(whole));
         byte[] body = whole.bytes("1", values);

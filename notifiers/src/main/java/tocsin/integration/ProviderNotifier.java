@@ -10,8 +10,10 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
+import tocsin.receipt.internal.FollowUp;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -27,6 +29,9 @@ import java.util.function.Consumer;
 /// degraded notifications.
 public final class ProviderNotifier implements Notifier {
     private static final int MAX_DETAIL_CHARACTERS = 1_000;
+
+    /// An error can contain a proxy's whole error page.
+    private static final int MAX_CAUSE_CHARACTERS = 2_500;
 
     private final Provider provider;
     private final Defaults defaults;
@@ -86,7 +91,8 @@ public final class ProviderNotifier implements Notifier {
     }
 
     @Override
-    public Delivery send(Notification notification) throws InterruptedException {
+    public Delivery send(SendRequest request) throws InterruptedException {
+        Notification notification = request.notification();
         Map<Cause, Set<String>> details = new TreeMap<>();
         var render =
                 new Renderer(
@@ -99,9 +105,7 @@ public final class ProviderNotifier implements Notifier {
         if (wait.isPositive()) {
             defaults.network().pause(wait);
         }
-        Delivery result =
-                HttpNotifier.run(
-                        (_, _) -> provider.send(notification, render), notification, render);
+        Delivery result = attempt(request, render);
         boolean mayHaveArrived =
                 result instanceof Delivered
                         || (result instanceof TryLater later && later.perhapsTaken());
@@ -110,11 +114,32 @@ public final class ProviderNotifier implements Notifier {
         }
         details.forEach(this::record);
         return switch (result) {
-            case Delivered(Map<String, String> data, String reply) ->
-                    new Delivered(data, redaction.of(reply));
-            case TryLater later -> later.saying(redaction.of(later.cause()));
-            case Refused(Reason reason, String cause) -> new Refused(reason, redaction.of(cause));
+            case Delivered delivered ->
+                    delivered
+                            .withReply(redaction.of(delivered.reply()))
+                            .withTemplateError(
+                                    describe(details.getOrDefault(Cause.TEMPLATE_ERROR, Set.of())));
+            case TryLater later -> later.saying(safe(later.cause()));
+            case Refused(Reason reason, String cause) -> new Refused(reason, safe(cause));
         };
+    }
+
+    private Delivery attempt(SendRequest request, Renderer render) throws InterruptedException {
+        try {
+            return provider.send(request, render);
+        } catch (WordingException e) {
+            return new Refused(Reason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return Answers.trouble(e);
+        }
+    }
+
+    /// Shortens an error and removes its secrets.
+    private String safe(String cause) {
+        return redaction.of(
+                cause.length() <= MAX_CAUSE_CHARACTERS
+                        ? cause
+                        : cause.substring(0, MAX_CAUSE_CHARACTERS) + "…");
     }
 
     @Override
@@ -134,19 +159,21 @@ public final class ProviderNotifier implements Notifier {
     }
 
     @Override
-    public <T> Optional<T> unwrap(Class<T> type) {
-        return Optional.of(provider).filter(type::isInstance).map(type::cast);
+    public Optional<FollowUp> followUp() {
+        return provider instanceof FollowUp followUp ? Optional.of(followUp) : Optional.empty();
     }
 
     private void record(Cause cause, Set<String> details) {
-        String detail =
-                Cut.toRunes(redaction.of(String.join("; ", details)), MAX_DETAIL_CHARACTERS);
         var degradation =
-                new Degradation(defaults.network().rules().clock().instant(), cause, detail);
+                new Degradation(
+                        defaults.network().rules().clock().instant(), cause, describe(details));
         latest.put(cause, degradation);
-        if (cause == Cause.TEMPLATE_ERROR) {
-            SendDetails.current().setTemplateError(detail);
-        }
         listener.accept(degradation);
+    }
+
+    private String describe(Set<String> details) {
+        return details.isEmpty()
+                ? ""
+                : Cut.toRunes(redaction.of(String.join("; ", details)), MAX_DETAIL_CHARACTERS);
     }
 }

@@ -6,7 +6,6 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
-import tocsin.notify.Notifier;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 
@@ -195,16 +194,6 @@ public final class Settings {
                         .read(fields, "http_config", defaults.http());
         secrets.addAll(http.secrets());
         return http;
-    }
-
-    /// Creates a redacting notifier for which every template error is fatal. Prefer [#build].
-    public Notifier notifier(HttpNotifier.Attempt attempt) {
-        return discreet(new HttpNotifier(defaults.wording(), attempt));
-    }
-
-    /// Wraps a notifier so that it redacts every secret that was read so far.
-    public Notifier discreet(Notifier notifier) {
-        return build((notification, _) -> notifier.send(notification));
     }
 
     /// Creates the notifier for a provider. It redacts every secret that was read so far.

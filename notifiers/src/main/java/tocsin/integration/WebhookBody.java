@@ -9,7 +9,6 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,11 +37,11 @@ public final class WebhookBody {
         this.truncated = all - kept;
     }
 
-    /// Reports which alerts a delivered payload had, if it left some out, and returns the result.
+    /// Adds to a result which alerts the delivered payload had, if it left some out.
     public Delivery noted(Delivery result) {
-        if (truncated > 0 && result instanceof Delivery.Delivered) {
+        if (truncated > 0 && result instanceof Delivery.Delivered delivered) {
             List<Fingerprint> kept = alerts.stream().map(Alert::fingerprint).toList();
-            SendDetails.current().setKept(KeptAlerts.of(kept, kept.size() + truncated));
+            return delivered.withKept(KeptAlerts.of(kept, kept.size() + truncated));
         }
         return result;
     }

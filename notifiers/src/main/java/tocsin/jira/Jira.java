@@ -16,6 +16,7 @@ import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,10 +33,10 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
             Set.of("project", "issuetype", "summary", "labels", "security");
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         try {
-            return synchronize(notification, render);
+            return synchronize(request.notification(), render);
         } catch (AttemptFailedException stopped) {
             return stopped.delivery();
         }

@@ -1,9 +1,9 @@
 package tocsin.jira;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
+import tocsin.integration.Answers;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;

@@ -2,10 +2,10 @@ package tocsin.mattermost;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
@@ -16,7 +16,7 @@ import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.notify.Delivery;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +70,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
     record Priority(String priority, boolean requestedAck, boolean persistent) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer plain)
+    public Delivery send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "mattermost.default.text", "__subject");
         String channel = render.exact(post.channel()).strip();
@@ -97,8 +97,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
         if (post.priority().isPresent()) {
             object.with("priority", priority(post.priority().get(), render));
         }
-        var request = Request.json(Urls.of(url), object.bytes(), Duration.ZERO);
-        var response = sender.send(request);
+        var response = sender.send(Request.json(Urls.of(url), object.bytes(), Duration.ZERO));
         return Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
     }
 

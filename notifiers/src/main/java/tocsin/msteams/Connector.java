@@ -6,6 +6,7 @@ import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.util.List;
@@ -22,8 +23,9 @@ record Connector(
     private static final String GREEN = "2DC72D";
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
+        Notification notification = request.notification();
         List<CardButtons.Button> links = buttons.of(notification);
         return webhook.post(
                 render.text(text), links, body -> card(notification, body, links, render), render);

@@ -13,6 +13,7 @@ import tocsin.layout.internal.Preview;
 import tocsin.layout.internal.Room;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,10 +35,11 @@ record Workflow(
     private record Content(String title, boolean isOwnTitle, String ownText, Message message) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
+        Notification notification = request.notification();
         if (layout.isPresent()) {
-            return webhook.post(room -> card(content(layout.get(), notification, room, render)));
+            return webhook.post(room -> card(content(layout.get(), request, room, render)));
         }
         List<CardButtons.Button> links = buttons.of(notification);
         return webhook.post(
@@ -45,17 +47,16 @@ record Workflow(
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
+    public Preview preview(SendRequest request, Renderer render) throws InterruptedException {
         if (layout.isEmpty()) {
             String body = render.fit(render.text(text), TeamsWebhook.TEXT);
             return Preview.of(TeamsWebhook.TITLE.cut(render.title(title, body)), body);
         }
-        Content content = content(layout.get(), notification, TeamsWebhook.TEXT, render);
+        Content content = content(layout.get(), request, TeamsWebhook.TEXT, render);
         return Preview.of(content.title(), content.ownText(), content.message());
     }
 
-    private Content content(
-            Layout drawn, Notification notification, TextLimit room, Renderer render)
+    private Content content(Layout drawn, SendRequest request, TextLimit room, Renderer render)
             throws InterruptedException {
         String own =
                 drawn.isReplaced(Layout.Part.ALERTS) ? render.fit(render.text(text), room) : "";
@@ -63,7 +64,7 @@ record Workflow(
         Message message =
                 drawn.around(
                         own,
-                        notification,
+                        request,
                         Room.ofChat(each -> Json.encode(CardElements.of(each)).length <= bytes));
         String heading = message.tone().mark(drawn.title(message, title, render, Markup.PLAIN));
         return new Content(

@@ -4,10 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.CommonLabels;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
@@ -28,6 +28,7 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 import tocsin.opsgenie.AlertApi.Result;
 
 import java.io.IOException;
@@ -98,29 +99,30 @@ record Opsgenie(
     record Responder(String id, String name, String username, String type) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
+        Notification notification = request.notification();
         var client = new AlertApi(sender, network, api, render.exact(key.reveal()).strip());
         return notification.isFiring()
-                ? open(notification, render, client)
+                ? open(request, render, client)
                 : close(notification, render, client);
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) {
+    public Preview preview(SendRequest request, Renderer render) {
         return Preview.of(
-                title(notification, render),
-                render.fit(render.text(texts.description()), DESCRIPTION));
+                title(request, render), render.fit(render.text(texts.description()), DESCRIPTION));
     }
 
-    private String title(Notification notification, Renderer render) {
+    private String title(SendRequest request, Renderer render) {
         return Cut.toRunes(
-                Layout.incidentTitle(layout, notification, texts.message(), render), MESSAGE_RUNES);
+                Layout.incidentTitle(layout, request, texts.message(), render), MESSAGE_RUNES);
     }
 
-    private Delivery open(Notification notification, Renderer render, AlertApi client)
+    private Delivery open(SendRequest request, Renderer render, AlertApi client)
             throws WordingException, IOException, InterruptedException {
-        String message = title(notification, render);
+        Notification notification = request.notification();
+        String message = title(request, render);
         String description = render.fit(render.text(texts.description()), DESCRIPTION);
         Answer response =
                 client.send(

@@ -1,11 +1,11 @@
 package tocsin.pagerduty;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
@@ -22,6 +22,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -83,12 +84,13 @@ record PagerDuty(
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
+        Notification notification = request.notification();
         String action = notification.isFiring() ? "trigger" : "resolve";
         String key = GroupHash.of(notification);
         Map<String, Object> details = event.details().renderMap(render);
-        String summary = title(notification, render);
+        String summary = title(request, render);
         if (target.serviceKey().isPresent()) {
             String service = key(target.serviceKey().get(), "service", render);
             return classify(
@@ -113,14 +115,13 @@ record PagerDuty(
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) {
-        return Preview.of(title(notification, render), "");
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(title(request, render), "");
     }
 
-    private String title(Notification notification, Renderer render) {
+    private String title(SendRequest request, Renderer render) {
         return Cut.toRunes(
-                Layout.incidentTitle(layout, notification, event.description(), render),
-                FIELD_RUNES);
+                Layout.incidentTitle(layout, request, event.description(), render), FIELD_RUNES);
     }
 
     private static String key(Secret secret, String what, Renderer render)

@@ -3,10 +3,11 @@ package tocsin.pushover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
+import tocsin.http.RequestFailure;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
@@ -19,10 +20,9 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.internal.FollowUps;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Ticket;
@@ -99,7 +99,7 @@ record Pushover(
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Map<String, String> query = new TreeMap<>();
         query.put("token", render.exact(token.reveal()).strip());
@@ -108,7 +108,7 @@ record Pushover(
         query.put("message", message(render));
         query.put("url", Cut.toRunes(render.text(texts.url()), URL_RUNES));
         query.put("url_title", Cut.toRunes(render.text(texts.urlTitle()), URL_TITLE_RUNES));
-        query.put("priority", priority(notification, render));
+        query.put("priority", priority(request, render));
         query.put("retry", String.valueOf(Math.max(MIN_RETRY_SECONDS, texts.retry().toSeconds())));
         query.put(
                 "expire", String.valueOf(Math.min(MAX_EXPIRE_SECONDS, texts.expire().toSeconds())));
@@ -125,7 +125,7 @@ record Pushover(
         Delivery result;
         try {
             result =
-                    slots.run(() -> post(query, notification.now()))
+                    slots.run(() -> post(query, request.notification().now()))
                             .orElse(
                                     new Delivery.TryLater(
                                             Duration.ZERO, Delivery.Reason.OTHER, BUSY));
@@ -186,8 +186,9 @@ record Pushover(
                 || token.reveal().contains("{{")) {
             return Answers.judge(response);
         }
-        SendDetails.current().setTicket(new Ticket(receipt, ""));
-        return new Delivery.Delivered(Map.of(), "status " + response.status());
+
+        return new Delivery.Delivered(Map.of(), "status " + response.status())
+                .withTicket(new Ticket(receipt, ""));
     }
 
     @Override
@@ -251,7 +252,7 @@ record Pushover(
         try {
             return slots.run(request).orElse(new Failed(BUSY));
         } catch (IOException e) {
-            return FollowUps.failed(e);
+            return new FollowUp.Failed(RequestFailure.of(e).message());
         }
     }
 
@@ -284,15 +285,16 @@ record Pushover(
                 : render.fit(render.required(texts.message()).strip(), MESSAGE);
     }
 
-    private static boolean wakes(Notification notification) {
+    private static boolean wakes(SendRequest request) {
+        Notification notification = request.notification();
         return notification.alerts().stream()
                 .filter(alert -> !alert.isResolved(notification.now()))
-                .anyMatch(alert -> SendDetails.current().urgency(alert).wakes());
+                .anyMatch(alert -> request.urgency(alert).wakes());
     }
 
-    private String priority(Notification notification, Renderer render) {
+    private String priority(SendRequest request, Renderer render) {
         boolean isDefault = texts.priority().template().equals(texts.priority().fallback());
-        if (isDefault && !wakes(notification)) {
+        if (isDefault && !wakes(request)) {
             return "0";
         }
         String priority = render.text(texts.priority()).strip();

@@ -3,10 +3,10 @@ package tocsin.rocketchat;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
@@ -22,7 +22,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +68,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
     record Action(String text, String url, String message) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer plain)
+    public Delivery send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "__subject");
         String channel = render.exact(texts.channel()).strip();

@@ -1,10 +1,10 @@
 package tocsin.slack;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
@@ -20,8 +20,8 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.slack.SlackMessage.Content;
 
 import java.io.IOException;
@@ -98,27 +98,27 @@ record Slack(
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
+    public Preview preview(SendRequest request, Renderer render) throws InterruptedException {
         return SlackPreview.of(
                 Json.object(
                         message.body(
-                                        notification,
+                                        request.notification(),
                                         render,
-                                        message.content(notification, render),
+                                        message.content(request, render),
                                         false)
                                 .map()));
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String channel = render.exact(message.channel()).strip();
-        Content content = message.content(notification, render);
-        Response response = deliver(notification, render, channel, content);
+        Content content = message.content(request, render);
+        Response response = deliver(request, render, channel, content);
         if (!content.blocks().isEmpty()
                 && response.isRefused(SlackError.CONTENT, SlackError.UNKNOWN)) {
             render.report(Cause.INVALID_CONTENT, "blocks: " + response.cause());
-            response = deliver(notification, render, channel, content.withoutBlocks());
+            response = deliver(request, render, channel, content.withoutBlocks());
         }
         if (response.isRefused(SlackError.CONTENT)) {
             render.report(Cause.INVALID_CONTENT, "only the summary was sent: " + response.cause());
@@ -128,12 +128,12 @@ record Slack(
         return response.delivery();
     }
 
-    private Response deliver(
-            Notification notification, Renderer render, String channel, Content content)
+    private Response deliver(SendRequest request, Renderer render, String channel, Content content)
             throws IOException, InterruptedException {
+        Notification notification = request.notification();
         JsonObject body = message.body(notification, render, content, false);
         Map<String, String> first = notification.receiverData();
-        if (!continues(first, channel)) {
+        if (!continues(first, channel, request.context())) {
             return startThread(body, channel, render);
         }
         Response response =
@@ -141,6 +141,7 @@ record Slack(
                         body,
                         channel,
                         first,
+                        request.context(),
                         () -> message.body(notification, render, content, true));
         // The channel may have changed since the first message. Rejected blocks are dropped first,
         // which keeps the thread.
@@ -153,13 +154,13 @@ record Slack(
 
     /// Whether to follow up on the group's first message. A new alert or a step goes to the channel
     /// that is configured for it, and anything else to where that message is.
-    private boolean continues(Map<String, String> first, String channel) {
+    private boolean continues(Map<String, String> first, String channel, SendContext context) {
         if (first.getOrDefault(THREAD, "").isEmpty()
                 || first.getOrDefault(CHANNEL, "").isEmpty()
                 || !(update || replies)) {
             return false;
         }
-        return !SendDetails.current().context().hasNews()
+        return !context.hasNews()
                 || channel.equals(first.getOrDefault(CHANNEL_NAME, message.channel().strip()));
     }
 
@@ -169,9 +170,10 @@ record Slack(
             JsonObject body,
             String channel,
             Map<String, String> first,
+            SendContext context,
             Supplier<JsonObject> updated)
             throws IOException, InterruptedException {
-        SendContext context = SendDetails.current().context();
+
         URI target = Urls.of(url);
         String where = first.getOrDefault(CHANNEL, "");
         String thread = first.getOrDefault(THREAD, "");

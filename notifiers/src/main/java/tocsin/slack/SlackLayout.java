@@ -9,7 +9,7 @@ import tocsin.layout.internal.Link;
 import tocsin.layout.internal.Message;
 import tocsin.layout.internal.Room;
 import tocsin.layout.internal.TextFormat;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 import tocsin.slack.SlackMessage.Attachment;
 import tocsin.slack.SlackMessage.Content;
 
@@ -35,13 +35,12 @@ record SlackLayout(Layout layout, Set<String> own, String messageText, Attachmen
 
     /// The message with its blocks, or without any if it needs the attachment. The layout's alerts
     /// take the place of a user's text that fails or renders empty.
-    Content content(Notification notification, Renderer render) throws InterruptedException {
+    Content content(SendRequest request, Renderer render) throws InterruptedException {
         if (own.contains("text") && !render.text(attachment.text()).isBlank()) {
-            return new Content(List.of(), Optional.of(layout.frame(notification, ROOM)));
+            return new Content(List.of(), Optional.of(layout.frame(request, ROOM)));
         }
         boolean wantsNoText = own.contains("text") && attachment.text().template().isEmpty();
-        Message message =
-                wantsNoText ? layout.frame(notification, ROOM) : layout.compose(notification, ROOM);
+        Message message = wantsNoText ? layout.frame(request, ROOM) : layout.compose(request, ROOM);
         var blocks = new ArrayList<Map<String, Object>>();
         if (!own.contains("color")) {
             ownSection(render.text(messageText), true, render).ifPresent(blocks::add);
@@ -59,8 +58,8 @@ record SlackLayout(Layout layout, Set<String> own, String messageText, Attachmen
     }
 
     /// The message for a user's blocks, which needs its alerts only if Slack refuses those.
-    Message beside(Notification notification) throws InterruptedException {
-        return layout.compose(notification, ROOM);
+    Message beside(SendRequest request) throws InterruptedException {
+        return layout.compose(request, ROOM);
     }
 
     /// The text of a push notification, before escaping. A user's title may give neither the status

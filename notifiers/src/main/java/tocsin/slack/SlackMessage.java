@@ -12,6 +12,7 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.layout.internal.Message;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,14 +95,14 @@ record SlackMessage(
 
     /// The user's blocks come first, and those of the built-in layout take their place if they
     /// fail.
-    Content content(Notification notification, Renderer plain) throws InterruptedException {
-        List<Map<String, Object>> blocks = layout.render(notification, plain);
+    Content content(SendRequest request, Renderer plain) throws InterruptedException {
+        List<Map<String, Object>> blocks = layout.render(request.notification(), plain);
         if (builtIn.isEmpty()) {
             return new Content(blocks, Optional.empty());
         }
         return blocks.isEmpty()
-                ? builtIn.get().content(notification, escaping(plain))
-                : new Content(blocks, Optional.of(builtIn.get().beside(notification)));
+                ? builtIn.get().content(request, escaping(plain))
+                : new Content(blocks, Optional.of(builtIn.get().beside(request)));
     }
 
     private static Renderer escaping(Renderer plain) {

@@ -1,11 +1,11 @@
 package tocsin.slack;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Defaults;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;

@@ -2,9 +2,9 @@ package tocsin.sns;
 
 import tocsin.alert.internal.PhoneNumbers;
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
+import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
 import tocsin.integration.MessageField;
@@ -19,6 +19,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -76,12 +77,13 @@ final class Sns implements Provider {
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         AwsSigner signer = signers.current();
         String apiUrl = render.exact(texts.apiUrl());
         URI url = Settings.folder(Urls.of(apiUrl.isEmpty() ? signer.endpoint() : apiUrl));
-        byte[] body = Urls.form(form(notification, render)).getBytes(StandardCharsets.UTF_8);
+        byte[] body =
+                Urls.form(form(request.notification(), render)).getBytes(StandardCharsets.UTF_8);
         return classify(sender.send(signer.sign(url, body, clock.instant())));
     }
 

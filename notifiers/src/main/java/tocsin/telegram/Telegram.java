@@ -1,10 +1,10 @@
 package tocsin.telegram;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
@@ -22,7 +22,7 @@ import tocsin.layout.internal.Room;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -57,12 +57,12 @@ record Telegram(
                     Pattern.CASE_INSENSITIVE);
 
     @Override
-    public Delivery send(Notification notification, Renderer unescaped)
+    public Delivery send(SendRequest request, Renderer unescaped)
             throws IOException, InterruptedException {
         Renderer render = escaping(unescaped);
         Optional<Layout> drawn = drawnLayout();
         if (drawn.isPresent()) {
-            return sendLayout(drawn.get(), notification, render);
+            return sendLayout(drawn.get(), request, render);
         }
         String text = text(render);
         Answer response = post(fit(text, render), parseMode);
@@ -73,25 +73,23 @@ record Telegram(
     }
 
     /// The layout is HTML, whichever markup `parse_mode` names, unless that asks for plain text.
-    private Delivery sendLayout(Layout drawn, Notification notification, Renderer render)
+    private Delivery sendLayout(Layout drawn, SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         if (!parseMode.isEmpty()) {
-            Answer response =
-                    post(TelegramFormat.html(drawn.compose(notification, HTML_ROOM)), "HTML");
+            Answer response = post(TelegramFormat.html(drawn.compose(request, HTML_ROOM)), "HTML");
             if (!refusesMarkup(response, render)) {
                 return classify(response);
             }
         }
-        return classify(post(TelegramFormat.plain(drawn.compose(notification, PLAIN_ROOM)), ""));
+        return classify(post(TelegramFormat.plain(drawn.compose(request, PLAIN_ROOM)), ""));
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer unescaped)
-            throws InterruptedException {
+    public Preview preview(SendRequest request, Renderer unescaped) throws InterruptedException {
         Optional<Layout> drawn = drawnLayout();
         if (drawn.isPresent()) {
             Message shown =
-                    drawn.get().compose(notification, parseMode.isEmpty() ? PLAIN_ROOM : HTML_ROOM);
+                    drawn.get().compose(request, parseMode.isEmpty() ? PLAIN_ROOM : HTML_ROOM);
             return Preview.of(shown.heading(), "", shown);
         }
         Renderer render = escaping(unescaped);

@@ -1,11 +1,11 @@
 package tocsin.victorops;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
+import tocsin.integration.Answers;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
@@ -19,6 +19,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -59,8 +60,9 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
+        Notification notification = request.notification();
         String type = render.text(texts.messageType()).strip();
         if (!notification.isFiring()) {
             type = "RECOVERY";

@@ -2,6 +2,7 @@ package tocsin.webex;
 
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
+import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
@@ -11,7 +12,7 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.WordingException;
 import tocsin.notify.Delivery;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +23,7 @@ record Webex(HttpSender sender, URI url, String roomId, MessageField message) im
     private static final TextLimit MESSAGE = new TextLimit(7439, Unit.BYTES);
 
     @Override
-    public Delivery send(Notification notification, Renderer plain)
+    public Delivery send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "webex.default.message", "__subject");
         byte[] body =
@@ -30,6 +31,6 @@ record Webex(HttpSender sender, URI url, String roomId, MessageField message) im
                         .with("markdown", render.fit(render.required(message), MESSAGE))
                         .some("roomId", render.exact(roomId).strip())
                         .bytes();
-        return sender.deliver(Request.json(url, body, Duration.ZERO));
+        return Answers.judge(sender.send(Request.json(url, body, Duration.ZERO)));
     }
 }

@@ -3,6 +3,7 @@ package tocsin.webhook;
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
+import tocsin.integration.Answers;
 import tocsin.integration.Json;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
@@ -12,7 +13,7 @@ import tocsin.integration.WebhookBody;
 import tocsin.integration.WordingException;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -37,8 +38,9 @@ record Webhook(
         AtomicReference<String> lastUrl)
         implements Provider {
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
+        Notification notification = request.notification();
         String target = url.reveal();
         lastUrl.set(target);
         if (target.contains("{{")) {
@@ -48,13 +50,13 @@ record Webhook(
             throw new UnsendableException("webhook URL is empty after templating");
         }
         var body = new WebhookBody(notification, maxAlerts, externalUrl);
-        var headers = new HashMap<>(SendDetails.current().traceHeaders());
+        var headers = new HashMap<>(request.traceHeaders());
         headers.put("Content-Type", "application/json");
         headers.put("Idempotency-Key", notification.idempotencyKey());
-        return body.noted(
-                sender.deliver(
-                        new HttpSender.Request(
-                                "POST", Urls.of(target), bytes(body, render), headers, timeout)));
+        var post =
+                new HttpSender.Request(
+                        "POST", Urls.of(target), bytes(body, render), headers, timeout);
+        return body.noted(Answers.judge(sender.send(post)));
     }
 
     @Override

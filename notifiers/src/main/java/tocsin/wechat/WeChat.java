@@ -3,10 +3,10 @@ package tocsin.wechat;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
@@ -23,7 +23,7 @@ import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
-import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +83,7 @@ final class WeChat implements Provider {
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer plain)
+    public Delivery send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "__tocsin_message", "__subject");
         Token cached = token.get();

@@ -11,6 +11,7 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +33,8 @@ final class DiscordTest {
     @Test
     void anEmbedIsPosted() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -57,7 +59,7 @@ final class DiscordTest {
                             new DiscordKind(),
                             Map.of(),
                             "{webhook_url: '" + sink.url() + configured + "'}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().target()).isEqualTo(requested);
         }
     }
@@ -74,7 +76,9 @@ final class DiscordTest {
         try (var sink = new Sink(Sink.reply(429, "Retry-After: 300\r\n", body))) {
             assertThat(
                             notifier(sink.url() + path)
-                                    .send(Fixtures.notification(Fixtures.firing("a"))))
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOfSatisfying(
                             Delivery.TryLater.class,
                             later -> assertThat(later.pause()).isEqualTo(pause));
@@ -84,7 +88,8 @@ final class DiscordTest {
     @Test
     void aResolvedEmbedIsGreen() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(

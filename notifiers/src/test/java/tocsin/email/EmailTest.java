@@ -23,6 +23,7 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +69,8 @@ final class EmailTest {
     void aMailHasATextAndAnHtmlPart() throws Exception {
         mail.start();
         Delivery delivery =
-                notifier("{to: 'sre@example.org', text: 'Über {{ status }}'}").send(about());
+                notifier("{to: 'sre@example.org', text: 'Über {{ status }}'}")
+                        .send(SendRequest.first(about()));
         assertThat(delivery).isInstanceOf(Delivered.class);
         MimeMessage message = received();
         assertThat(header(message, "Subject")).isEqualTo("<email.default.subject>");
@@ -97,7 +99,7 @@ final class EmailTest {
                         html: ''
                         text: t
                         """)
-                .send(about());
+                .send(SendRequest.first(about()));
         assertThat(mail.getReceivedMessages()).hasSize(2);
         MimeMessage message = mail.getReceivedMessages()[0];
         assertThat(header(message, "Subject")).isEqualTo("S sre");
@@ -110,7 +112,7 @@ final class EmailTest {
     void onlyDisplayNamesAreEncoded() throws Exception {
         mail.start();
         notifier("{to: 'Jörg <a@example.org>, b@example.org', from: '\"Wächter, T.\" <t@x.org>'}")
-                .send(about());
+                .send(SendRequest.first(about()));
         MimeMessage message = mail.getReceivedMessages()[0];
         assertThat(header(message, "From")).matches("[ -~]+ <t@x.org>");
         var from = (InternetAddress) message.getFrom()[0];
@@ -122,7 +124,7 @@ final class EmailTest {
     void aLineFeedCannotStartAHeader() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', headers: {Subject: \"x\\r\\nBcc: evil@example.org\"}}")
-                .send(about());
+                .send(SendRequest.first(about()));
         MimeMessage message = received();
         assertThat(message.getHeader("Bcc")).isNull();
         assertThat(message.getSubject()).isEqualTo("x\r\nBcc: evil@example.org");
@@ -132,7 +134,8 @@ final class EmailTest {
     void aLineFeedInAnAddressIsRefused() throws Exception {
         mail.start();
         Delivery delivery =
-                notifier("{to: \"a@example.org>\\r\\nRCPT TO:<evil@example.org\"}").send(about());
+                notifier("{to: \"a@example.org>\\r\\nRCPT TO:<evil@example.org\"}")
+                        .send(SendRequest.first(about()));
         assertThat(((Refused) delivery).cause()).contains("control character");
         assertThat(mail.getReceivedMessages()).isEmpty();
     }
@@ -140,7 +143,8 @@ final class EmailTest {
     @Test
     void aSingleDotDoesNotEndTheMessage() throws Exception {
         mail.start();
-        notifier("{to: 'a@example.org', html: '', text: \"one\\n.\\ntwo\"}").send(about());
+        notifier("{to: 'a@example.org', html: '', text: \"one\\n.\\ntwo\"}")
+                .send(SendRequest.first(about()));
         Object text = ((MimeMultipart) received().getContent()).getBodyPart(0).getContent();
         assertThat(text.toString().replace("\r\n", "\n")).isEqualTo("one\n.\ntwo");
     }
@@ -149,7 +153,7 @@ final class EmailTest {
     void mailsOfAGroupFormAThread() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', threading: {enabled: true, thread_by_date: none}}")
-                .send(about());
+                .send(SendRequest.first(about()));
         MimeMessage message = received();
         assertThat(header(message, "References"))
                 .matches("<alert-[0-9a-f]{16}-@alertmanager>")
@@ -160,7 +164,7 @@ final class EmailTest {
     void dailyThreadsIncludeTheDate() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', threading: {enabled: true, thread_by_date: daily}}")
-                .send(about());
+                .send(SendRequest.first(about()));
         assertThat(header(received(), "References"))
                 .matches("<alert-[0-9a-f]{16}-2026-08-1\\d@alertmanager>");
     }
@@ -169,7 +173,8 @@ final class EmailTest {
     @Test
     void theFinalReplyHasALongerTimeout() throws Exception {
         try (var server = new FakeSmtpServer(Duration.ofSeconds(3), false)) {
-            assertThat(plain(server, "b@x.org").send(about())).isInstanceOf(Delivered.class);
+            assertThat(plain(server, "b@x.org").send(SendRequest.first(about())))
+                    .isInstanceOf(Delivered.class);
         }
     }
 
@@ -178,7 +183,7 @@ final class EmailTest {
         try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
             server.replyToSender(
                     "550 5.7.30 Basic authentication is not supported for Client Submission.");
-            assertThat(plain(server, "b@x.org").send(about()).toString())
+            assertThat(plain(server, "b@x.org").send(SendRequest.first(about())).toString())
                     .contains("Refused", "AUTH_ERROR", "smtp_auth_oauth2", "550 5.7.30");
         }
     }
@@ -187,7 +192,8 @@ final class EmailTest {
     void aResetAfterAcceptanceIsASuccess() throws Exception {
         for (int i = 0; i < 5; i++) {
             try (var server = new FakeSmtpServer(Duration.ZERO, true)) {
-                assertThat(plain(server, "b@x.org").send(about())).isInstanceOf(Delivered.class);
+                assertThat(plain(server, "b@x.org").send(SendRequest.first(about())))
+                        .isInstanceOf(Delivered.class);
             }
         }
     }
@@ -196,7 +202,9 @@ final class EmailTest {
     @Test
     void addressesMayContainUtf8AndUnderscores() throws Exception {
         try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
-            assertThat(plain(server, "ops@mail_host, kučera@x.org, Wü <почта@x.org>").send(about()))
+            assertThat(
+                            plain(server, "ops@mail_host, kučera@x.org, Wü <почта@x.org>")
+                                    .send(SendRequest.first(about())))
                     .isInstanceOf(Delivered.class);
             assertThat(server.commands())
                     .anyMatch(line -> line.matches("MAIL FROM:<a@x.org>.* SMTPUTF8.*"))
@@ -207,7 +215,8 @@ final class EmailTest {
         }
         mail.start();
         for (String none : List.of("ops", "ops@", "@x.org", "a b@x.org", "a@x y.org", "a@b@c")) {
-            assertThat(notifier("{to: '" + none + "'}").send(about())).isInstanceOf(Refused.class);
+            assertThat(notifier("{to: '" + none + "'}").send(SendRequest.first(about())))
+                    .isInstanceOf(Refused.class);
         }
     }
 
@@ -245,7 +254,7 @@ final class EmailTest {
     @Test
     void aFailingRecipientTemplateSendsNothing() throws Exception {
         mail.start();
-        Delivery delivery = notifier("{to: '{{ fail }}'}").send(about());
+        Delivery delivery = notifier("{to: '{{ fail }}'}").send(SendRequest.first(about()));
         assertThat(((Refused) delivery).reason()).isEqualTo(Reason.TEMPLATE_ERROR);
         assertThat(mail.getReceivedMessages()).isEmpty();
     }
@@ -254,7 +263,8 @@ final class EmailTest {
     void severalSendersAreRejected() throws Exception {
         mail.start();
         Delivery delivery =
-                notifier("{to: 'a@example.org', from: 'a@x.org, b@x.org'}").send(about());
+                notifier("{to: 'a@example.org', from: 'a@x.org, b@x.org'}")
+                        .send(SendRequest.first(about()));
         assertThat(((Refused) delivery).cause())
                 .contains("must be exactly one 'from' address (got: 2)");
     }
@@ -275,7 +285,7 @@ final class EmailTest {
                                 force_implicit_tls: true
                                 tls_config: {insecure_skip_verify: true}
                                 """)
-                        .send(about());
+                        .send(SendRequest.first(about()));
         assertThat(delivery).isInstanceOf(Delivered.class);
         assertThat(secure.getReceivedMessages()).hasSize(1);
     }
@@ -292,7 +302,7 @@ final class EmailTest {
                                         "smtp_from",
                                         "t@example.org"),
                                 "{to: a@example.org, force_implicit_tls: true}")
-                        .send(about());
+                        .send(SendRequest.first(about()));
         assertThat(delivery).isInstanceOf(TryLater.class);
         assertThat(secure.getReceivedMessages()).isEmpty();
     }
@@ -310,7 +320,7 @@ final class EmailTest {
                                             "smtp_from",
                                             "t@example.org"),
                                     "{to: a@example.org, require_tls: true}")
-                            .send(about());
+                            .send(SendRequest.first(about()));
             assertThat(((TryLater) delivery).cause())
                     .isEqualTo(
                             "'require_tls' is true (default) but \""
@@ -325,8 +335,9 @@ final class EmailTest {
         mail.start();
         mail.setUser("me@example.org", "me", "hunter2");
         String login = "{to: 'a@example.org', auth_username: me, auth_password: ";
-        assertThat(notifier(login + "hunter2}").send(about())).isInstanceOf(Delivered.class);
-        Delivery delivery = notifier(login + "wrong-secret}").send(about());
+        assertThat(notifier(login + "hunter2}").send(SendRequest.first(about())))
+                .isInstanceOf(Delivered.class);
+        Delivery delivery = notifier(login + "wrong-secret}").send(SendRequest.first(about()));
         assertThat(((Refused) delivery).reason()).isEqualTo(Reason.AUTH_ERROR);
         assertThat(((Refused) delivery).cause()).doesNotContain("wrong-secret");
     }
@@ -336,7 +347,7 @@ final class EmailTest {
         mail.start();
         Notifier notifier = notifier("{to: 'a@example.org'}");
         mail.stop();
-        assertThat(notifier.send(about())).isInstanceOf(TryLater.class);
+        assertThat(notifier.send(SendRequest.first(about()))).isInstanceOf(TryLater.class);
     }
 
     @Test

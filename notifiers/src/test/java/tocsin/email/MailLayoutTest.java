@@ -18,6 +18,7 @@ import tocsin.integration.Fixtures;
 import tocsin.layout.internal.ExampleAlerts;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,9 @@ final class MailLayoutTest {
                         "{layout: tocsin, to: a@x.test, from: b@x.test, require_tls: false, "
                                 + "smarthost: '127.0.0.1:%d', %s}"
                                         .formatted(server.getSmtp().getPort(), fields));
-        assertThat(ExampleAlerts.withTrends(mail).send(ExampleAlerts.ALL.get(example)))
+        assertThat(
+                        ExampleAlerts.withTrends(mail)
+                                .send(SendRequest.first(ExampleAlerts.ALL.get(example))))
                 .isInstanceOf(Delivery.Delivered.class);
         return List.of(server.getReceivedMessages()).getLast();
     }

@@ -14,6 +14,7 @@ import tocsin.integration.Json;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.testkit.OAuthMailServer;
 
 import java.io.IOException;
@@ -78,16 +79,17 @@ final class OAuth2MailTest {
         provider.then(token("first", 3600, ""), token(longToken, 3600, ""));
         Notifier notifier = notifier("");
         smtp.accept(USER, "first");
-        notifier.send(FIRING);
-        notifier.send(FIRING);
+        notifier.send(SendRequest.first(FIRING));
+        notifier.send(SendRequest.first(FIRING));
         assertThat(provider.request().body()).isEqualTo("grant_type=client_credentials");
 
         smtp.accept(USER, longToken);
-        assertThat(notifier.send(FIRING)).isInstanceOf(Delivery.Delivered.class);
+        assertThat(notifier.send(SendRequest.first(FIRING))).isInstanceOf(Delivery.Delivered.class);
         assertThat(smtp.mails()).hasSize(3);
 
         smtp.accept(USER, "never issued");
-        assertThat(notifier.send(FIRING).toString()).contains("Refused", "AUTH_ERROR", "535");
+        assertThat(notifier.send(SendRequest.first(FIRING)).toString())
+                .contains("Refused", "AUTH_ERROR", "535");
         assertThat(provider.requests()).hasSize(3);
     }
 
@@ -98,10 +100,10 @@ final class OAuth2MailTest {
         smtp.accept(USER, "access");
         Notifier notifier = notifier("refresh_token_file: '" + file + "'");
         for (int i = 0; i < 3; i++) {
-            notifier.send(FIRING);
+            notifier.send(SendRequest.first(FIRING));
         }
         Files.writeString(file, "replaced");
-        notifier.send(FIRING);
+        notifier.send(SendRequest.first(FIRING));
         assertThat(provider.requests())
                 .map(request ->
                         request.body().replace("grant_type=refresh_token&refresh_token=", ""))
@@ -112,7 +114,7 @@ final class OAuth2MailTest {
     @Test
     void aFailingTokenServerIsRetriedAndRevealsNoSecret() throws Exception {
         provider.then(Sink.echo(400));
-        assertThat(notifier("refresh_token: 1//private").send(FIRING).toString())
+        assertThat(notifier("refresh_token: 1//private").send(SendRequest.first(FIRING)).toString())
                 .contains("TryLater", "cannot fetch token: 400")
                 .doesNotContain("private", "hunter22");
     }
@@ -121,8 +123,8 @@ final class OAuth2MailTest {
     void bothPartsHaveLinksWhileAnAlertFires() throws Exception {
         provider.then(token("access", 3600, ""));
         smtp.accept(USER, "access");
-        notifier("").send(FIRING);
-        notifier("").send(Fixtures.notification(Fixtures.resolved("a")));
+        notifier("").send(SendRequest.first(FIRING));
+        notifier("").send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
         assertThat(smtp.mails().getFirst())
                 .contains("Silence: http://am.example:9093/actions/silence?alerts=")
                 .containsSubsequence("rich", "/actions/acknowledge", "</body>");

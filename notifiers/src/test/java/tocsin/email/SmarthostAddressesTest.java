@@ -15,6 +15,7 @@ import tocsin.http.TestNetworks;
 import tocsin.http.Tls;
 import tocsin.integration.Fixtures;
 import tocsin.notify.Delivery;
+import tocsin.notify.SendRequest;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -76,7 +77,7 @@ final class SmarthostAddressesTest {
                                     network,
                                     "{to: a@example.org, from: b@example.org, smarthost: '127.0.0.1:%d', force_implicit_tls: %s}"
                                             .formatted(server.port(), implicitTls))
-                            .send(Fixtures.notification(Fixtures.firing("a")));
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(result)
                     .isInstanceOfSatisfying(
                             Delivery.Refused.class,
@@ -94,7 +95,9 @@ final class SmarthostAddressesTest {
                             .formatted(smarthost.formatted(server.port()));
             assertThat(
                             Fixtures.read(new EmailKind(), network, settings)
-                                    .send(Fixtures.notification(Fixtures.firing("a"))))
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivery.Delivered.class);
         }
     }

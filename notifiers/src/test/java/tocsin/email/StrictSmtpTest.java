@@ -13,8 +13,8 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.template.TemplateException;
 
 import java.io.BufferedReader;
@@ -62,7 +62,7 @@ final class StrictSmtpTest {
 
     private Map<String, Object> deliver(Notifier notifier, Notification notification)
             throws Exception {
-        assertThat(notifier.send(notification)).isInstanceOf(Delivered.class);
+        assertThat(notifier.send(SendRequest.first(notification))).isInstanceOf(Delivered.class);
         return Json.object(output.readLine());
     }
 
@@ -99,8 +99,9 @@ final class StrictSmtpTest {
     void theWordingOfLoginPromptsDoesNotMatter() throws Exception {
         start(false);
         String login = "to: a@x.test\nauth_username: me\nauth_password: ";
-        assertThat(notifier(login + "hunter2").send(ALERT)).isInstanceOf(Delivered.class);
-        assertThat(notifier(login + "wrong").send(ALERT))
+        assertThat(notifier(login + "hunter2").send(SendRequest.first(ALERT)))
+                .isInstanceOf(Delivered.class);
+        assertThat(notifier(login + "wrong").send(SendRequest.first(ALERT)))
                 .isInstanceOfSatisfying(
                         Refused.class, refused -> assertThat(refused.cause()).contains("535"));
     }
@@ -158,20 +159,22 @@ final class StrictSmtpTest {
     void aRetryGoesOnlyToDeferredRecipients() throws Exception {
         start(false);
         Notifier notifier = notifier("to: gone@x.test, a@x.test, grey@x.test");
-        var first = new SendDetails();
-        assertThat(first.during(() -> notifier.send(ALERT))).isInstanceOf(Delivered.class);
+        var first = (Delivered) notifier.send(SendRequest.first(ALERT));
         assertThat(first.deferred()).containsExactly("grey@x.test");
-        var retry = new SendDetails(SendContext.FIRST, first.deferred());
+        var retry = new SendRequest(ALERT, SendContext.FIRST, first.deferred(), Map.of());
         assertThat(Json.object(output.readLine())).containsEntry("recipients", List.of("a@x.test"));
-        assertThat(retry.during(() -> deliver(notifier, ALERT)))
+        assertThat(notifier.send(retry)).isInstanceOf(Delivered.class);
+        assertThat(Json.object(output.readLine()))
                 .containsEntry("recipients", List.of("grey@x.test"));
         assertThat(Fixtures.degradations(notifier))
                 .isEqualTo(
                         "rejected_recipient: gone@x.test: 550 unknown user; grey@x.test: 451"
                                 + " greylisted");
-        assertThat(notifier("to: grey2@x.test").send(ALERT)).isInstanceOf(TryLater.class);
+        assertThat(notifier("to: grey2@x.test").send(SendRequest.first(ALERT)))
+                .isInstanceOf(TryLater.class);
         assertThat(notifier("to: '{{ .Status }}@x.test'").target(ALERT)).isEqualTo("firing@x.test");
-        assertThat(notifier("to: gone@x.test").send(ALERT)).isInstanceOf(Refused.class);
+        assertThat(notifier("to: gone@x.test").send(SendRequest.first(ALERT)))
+                .isInstanceOf(Refused.class);
     }
 
     @Test

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -25,7 +26,8 @@ final class IncidentIoTest {
     @Test
     void theBodyIsAWebhookPayload() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .containsEntry("version", "1")
                     .containsEntry("status", "firing");
@@ -54,8 +56,8 @@ final class IncidentIoTest {
                                     + sink.url()
                                     + "', alert_source_token: secret, metadata: {count: '{{ len"
                                     + " .Alerts }}', bad: '{{ .Missing }}'}}");
-            notifier.send(Fixtures.group(20, "x"));
-            notifier.send(Fixtures.group(20, "x".repeat(40_000)));
+            notifier.send(SendRequest.first(Fixtures.group(20, "x")));
+            notifier.send(SendRequest.first(Fixtures.group(20, "x".repeat(40_000))));
             assertThat(sink.requests())
                     .hasSize(2)
                     .allSatisfy(request ->

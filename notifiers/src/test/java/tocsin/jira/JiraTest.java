@@ -12,6 +12,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -45,7 +46,8 @@ final class JiraTest {
     void anIssueIsCreated() throws InterruptedException {
         try (var sink = new Sink(NONE, Sink.json(201, "{\"id\":\"7\",\"key\":\"P-1\"}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery)
                     .isEqualTo(
                             new Delivered(
@@ -84,7 +86,9 @@ final class JiraTest {
                         Sink.json(200, "{\"transitions\":[{\"id\":\"5\",\"name\":\"Reopen\"}]}"),
                         Sink.reply(204, "", ""))) {
             Notifier notifier = notifier(sink.url());
-            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests().getLast().body()).contains("transition");
             assertThat(Fixtures.degradations(notifier)).contains("not updated");
@@ -102,7 +106,11 @@ final class JiraTest {
                                 "{\"transitions\":[{\"id\":\"5\",\"name\":\"Reopen\"},"
                                         + "{\"id\":\"6\",\"name\":\"Done\"}]}"),
                         Sink.reply(204, "", ""))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.resolved("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests())
                     .extracting(each -> each.method() + " " + each.target())
@@ -124,7 +132,8 @@ final class JiraTest {
                         Sink.reply(204, "", ""),
                         Sink.json(200, "{\"transitions\":[]}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
                     .isEqualTo("can't find transition Reopen for issue P-1");
         }
@@ -133,7 +142,11 @@ final class JiraTest {
     @Test
     void resolvingWithoutAnIssueSucceeds() throws InterruptedException {
         try (var sink = new Sink(NONE)) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.resolved("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests()).hasSize(1);
         }
@@ -149,7 +162,7 @@ final class JiraTest {
                                     + sink.url()
                                     + "/rest/api/3', api_type: cloud, "
                                     + "project: P, issue_type: Bug, description: d}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.requests().getFirst().target()).isEqualTo("/rest/api/3/search/jql");
             assertThat(sink.requests().getLast().body())
                     .contains("\"description\":{\"type\":\"doc\",\"version\":1");
@@ -164,7 +177,7 @@ final class JiraTest {
                             Map.of("jira_api_url", sink.url()),
                             "{project: P, issue_type: Bug, "
                                     + "summary: {template: s, enable_update: false}}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(Json.object(sink.requests().getLast().json().get("fields")))
                     .doesNotContainKey("summary")
                     .containsKey("description");

@@ -14,6 +14,7 @@ import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -93,12 +94,17 @@ final class LaggingJiraTest {
 
     private Map<String, String> fire(String type, Map<String, String> data)
             throws InterruptedException {
-        return ((Delivered) notifier(type).send(Fixtures.notification(data, Fixtures.firing("a"))))
+        return ((Delivered)
+                        notifier(type)
+                                .send(
+                                        SendRequest.first(
+                                                Fixtures.notification(data, Fixtures.firing("a")))))
                 .receiverData();
     }
 
     private Delivery resolve(String type, Map<String, String> data) throws InterruptedException {
-        return notifier(type).send(Fixtures.notification(data, Fixtures.resolved("a")));
+        return notifier(type)
+                .send(SendRequest.first(Fixtures.notification(data, Fixtures.resolved("a"))));
     }
 
     @ParameterizedTest

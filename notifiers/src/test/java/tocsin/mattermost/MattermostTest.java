@@ -8,6 +8,7 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -26,7 +27,8 @@ final class MattermostTest {
     @Test
     void onePostWithOneAttachment() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -50,7 +52,7 @@ final class MattermostTest {
                             Map.of("mattermost_webhook_url", sink.url()),
                             "{text: t, attachments: [{title: x}], "
                                     + "priority: {priority: loud, requested_ack: true}}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(

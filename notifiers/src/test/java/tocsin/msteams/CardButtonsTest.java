@@ -11,6 +11,7 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class CardButtonsTest {
                                     + "', action_links: true, text: "
                                     + text
                                     + "}")
-                    .send(Fixtures.notification(alerts));
+                    .send(SendRequest.first(Fixtures.notification(alerts)));
             return sink.request().body();
         }
     }

@@ -8,6 +8,7 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -20,7 +21,8 @@ final class MsTeamsTest {
     @Test
     void aCardIsPosted() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(

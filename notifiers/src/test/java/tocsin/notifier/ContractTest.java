@@ -20,6 +20,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
+import tocsin.notify.SendRequest;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -155,8 +156,9 @@ final class ContractTest {
             throws InterruptedException {
         return subject.at(url, network)
                 .send(
-                        Fixtures.notification(
-                                Map.of(), Fixtures.firing("a"), Fixtures.resolved("b")));
+                        SendRequest.first(
+                                Fixtures.notification(
+                                        Map.of(), Fixtures.firing("a"), Fixtures.resolved("b"))));
     }
 
     private static Delivery response(Subject subject, String response) throws InterruptedException {

@@ -18,6 +18,7 @@ import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.template.TemplateException;
 
 import java.net.URLDecoder;
@@ -81,7 +82,9 @@ final class DegradationTest {
         try (var sink = new Sink(first).then(subject.success())) {
             Notifier notifier = subject.with(sink.url(), defaults, field, value);
             return new Sent(
-                    notifier.send(notification), sink.requests(), Fixtures.degradations(notifier));
+                    notifier.send(SendRequest.first(notification)),
+                    sink.requests(),
+                    Fixtures.degradations(notifier));
         }
     }
 

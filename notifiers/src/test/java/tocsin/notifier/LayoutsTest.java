@@ -21,6 +21,7 @@ import tocsin.layout.internal.Preview;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ final class LayoutsTest {
     private static Sink.Request send(String name, Notification about, String field, String value)
             throws Exception {
         try (var sink = new Sink(Subjects.named(name).success())) {
-            assertThat(notifier(name, sink.url(), field, value).send(about))
+            assertThat(notifier(name, sink.url(), field, value).send(SendRequest.first(about)))
                     .isInstanceOf(Delivery.Delivered.class);
             return sink.requests().getFirst();
         }
@@ -128,7 +129,8 @@ final class LayoutsTest {
         Preview preview =
                 MessageProvider.of(notifier)
                         .orElseThrow()
-                        .preview(about, notifier.previewRenderer(about, _ -> {}));
+                        .preview(
+                                SendRequest.first(about), notifier.previewRenderer(about, _ -> {}));
         String omitted =
                 Pattern.compile("… and \\d+ more")
                         .matcher(sent)
@@ -214,7 +216,7 @@ final class LayoutsTest {
                 new Sink(
                         Sink.json(400, "{\"description\":\"can't parse entities\"}"),
                         Subjects.named("telegram").success())) {
-            assertThat(notifier("telegram", sink.url(), "", "").send(PODS))
+            assertThat(notifier("telegram", sink.url(), "", "").send(SendRequest.first(PODS)))
                     .isInstanceOf(Delivery.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .contains("keeps restarting", "Silence: http")
@@ -227,7 +229,7 @@ final class LayoutsTest {
         try (var sink = new Sink(Sink.text(413, ""), Sink.text(202, ""))) {
             assertThat(
                             notifier("msteamsv2", sink.url(), "", "")
-                                    .send(ExampleAlerts.ALL.get("buried")))
+                                    .send(SendRequest.first(ExampleAlerts.ALL.get("buried"))))
                     .isInstanceOf(Delivery.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .hasSizeLessThan(8_000)
@@ -252,7 +254,7 @@ final class LayoutsTest {
             var _ =
                     Subjects.named(name)
                             .with(sink.url(), Fixtures.withTemplates(), field, "'" + headline + "'")
-                            .send(PODS);
+                            .send(SendRequest.first(PODS));
             assertThat(json(sink.requests().getFirst())).isEqualTo(sent);
         }
     }

@@ -11,6 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Markup;
+import tocsin.notify.SendRequest;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class MentionsTest {
         Alert alert = Fixtures.firing(LABEL);
         try (var sink = new Sink().then(subject.success())) {
             subject.with(sink.url(), Fixtures.withTemplates(templates), field, value)
-                    .send(Fixtures.notification(alert));
+                    .send(SendRequest.first(Fixtures.notification(alert)));
             return sink.requests().getLast().json().toString();
         }
     }

@@ -11,6 +11,7 @@ import tocsin.integration.Json;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -41,7 +42,7 @@ final class OpsgenieTest {
                             priority: P1
                             responders: [{name: 'x,y', type: Teams}, {username: u, type: user}]
                             """)
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -70,8 +71,8 @@ final class OpsgenieTest {
                                     "opsgenie_api_key",
                                     "k"),
                             "{}");
-            notifier.send(Fixtures.notification(Fixtures.firing("a")));
-            notifier.send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
+            notifier.send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
             assertThat(sink.requests())
                     .extracting(Sink.Request::target)
                     .containsExactly(
@@ -87,7 +88,7 @@ final class OpsgenieTest {
                             new OpsgenieKind(),
                             Map.of(),
                             "{api_url: '" + sink.url() + "', api_key: k, update_alerts: true}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.requests())
                     .extracting(each -> each.method() + " " + each.target())
                     .containsExactly(
@@ -109,7 +110,9 @@ final class OpsgenieTest {
                             "{api_url: '"
                                     + sink.url()
                                     + "', api_key: secret-token, update_alerts: true}");
-            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(Fixtures.degradations(notifier)).contains("the message was not updated");
         }
@@ -118,7 +121,8 @@ final class OpsgenieTest {
     @Test
     void aResolvedGroupClosesTheAlert() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
             assertThat(sink.request().target())
                     .isEqualTo("/v2/alerts/" + HASH + "/close?identifierType=alias");
             assertThat(sink.request().json())
@@ -138,7 +142,11 @@ final class OpsgenieTest {
     void aCreationWaitsUntilItHasBeenProcessed() throws InterruptedException {
         try (var sink =
                 new Sink(QUEUED, NOT_PROCESSED, NOT_PROCESSED, processed(true, "Created alert"))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
             assertThat(sink.requests())
                     .hasSize(4)
@@ -151,7 +159,11 @@ final class OpsgenieTest {
     @Test
     void aCreationThatFailsInTheQueueIsReported() throws InterruptedException {
         try (var sink = new Sink(QUEUED, processed(false, "Limit reached"))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOfSatisfying(
                             Delivery.Refused.class,
                             refused -> assertThat(refused.cause()).endsWith("Limit reached"));
@@ -173,14 +185,20 @@ final class OpsgenieTest {
                         missing)) {
             Notifier notifier = notifier(sink.url());
             var created =
-                    (Delivery.Delivered) notifier.send(Fixtures.notification(Fixtures.firing("a")));
+                    (Delivery.Delivered)
+                            notifier.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             var resolved = Fixtures.notification(created.receiverData(), Fixtures.resolved("a"));
-            assertThat(notifier.send(resolved))
+            assertThat(notifier.send(SendRequest.first(resolved)))
                     .isInstanceOfSatisfying(
                             Delivery.TryLater.class,
                             later -> assertThat(later.perhapsTaken()).isTrue());
-            assertThat(notifier.send(resolved)).isInstanceOf(Delivery.Delivered.class);
-            assertThat(notifier.send(Fixtures.notification(Fixtures.resolved("a"))))
+            assertThat(notifier.send(SendRequest.first(resolved)))
+                    .isInstanceOf(Delivery.Delivered.class);
+            assertThat(
+                            notifier.send(
+                                    SendRequest.first(
+                                            Fixtures.notification(Fixtures.resolved("a")))))
                     .as("someone has closed an alert whose creation was confirmed")
                     .isInstanceOf(Delivery.Delivered.class);
         }
@@ -189,7 +207,11 @@ final class OpsgenieTest {
     @Test
     void aKeyWithoutReadAccessStillDelivers() throws InterruptedException {
         try (var sink = new Sink(QUEUED, Sink.json(403, "{}"))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
         }
     }

@@ -12,6 +12,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.net.URI;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class PagerDutyTest {
                             images: [{src: s, alt: a, href: h}, {alt: dropped}]
                             links: [{href: h, text: t}, {text: dropped}]
                             """)
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -65,7 +66,8 @@ final class PagerDutyTest {
     @Test
     void aResolvedGroupClosesTheIncident() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
             assertThat(sink.request().json()).containsEntry("event_action", "resolve");
         }
     }
@@ -81,7 +83,7 @@ final class PagerDutyTest {
                                     + "', routing_key: k, details: {x: '"
                                     + "y".repeat(600_000)
                                     + "'}}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().body()).hasSizeLessThan(2000).contains("512KB");
         }
     }
@@ -94,7 +96,7 @@ final class PagerDutyTest {
                             new PagerDutyKind(URI.create(sink.url() + "/create_event.json")),
                             Map.of(),
                             "{service_key: k}");
-            first.send(Fixtures.notification(Fixtures.firing("a")));
+            first.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .containsEntry("service_key", "k")
                     .containsEntry("incident_key", HASH)
@@ -103,7 +105,7 @@ final class PagerDutyTest {
                     .containsEntry("event_action", "")
                     .containsEntry("client", "<pagerduty.default.client>")
                     .containsKey("details");
-            assertThat(first.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(first.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(TryLater.class);
         }
     }
@@ -113,7 +115,8 @@ final class PagerDutyTest {
         try (var sink =
                 new Sink(Sink.json(400, "{\"message\":\"bad\",\"errors\":[\"x\",\"y\"]}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
                     .isEqualTo("unexpected status code 400: bad: x,y");
         }

@@ -12,8 +12,8 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
@@ -39,7 +39,8 @@ final class PushoverTest {
     @Test
     void allParametersAreInTheQuery() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().target())
                     .isEqualTo(
                             "/1/messages.json?device=&expire=3600&html=1"
@@ -60,7 +61,7 @@ final class PushoverTest {
     }
 
     private static FollowUp.Alarm alarm(Sink sink) {
-        return (FollowUp.Alarm) at(sink, "secret-token").unwrap(FollowUp.class).orElseThrow();
+        return (FollowUp.Alarm) at(sink, "secret-token").followUp().orElseThrow();
     }
 
     @ParameterizedTest
@@ -76,7 +77,7 @@ final class PushoverTest {
                                         new PushoverKind(),
                                         Map.of(),
                                         "user_key: u\ntoken: t\n" + setting)
-                                .unwrap(FollowUp.class)
+                                .followUp()
                                 .orElseThrow();
         assertThat(alarm.acknowledges(true)).isEqualTo(personal);
         assertThat(alarm.acknowledges(false)).isEqualTo(other);
@@ -87,13 +88,13 @@ final class PushoverTest {
     void theReceiptIsKeptUnlessTheTokenIsATemplate(String token, boolean kept)
             throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"status\":1,\"receipt\":\"r1\"}"))) {
-            var details = new SendDetails();
+            var accepted = new Delivery.Delivered(Map.of(), "status 200");
             assertThat(
-                            details.during(() ->
-                                    at(sink, token)
-                                            .send(Fixtures.notification(Fixtures.firing("a")))))
-                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 200"));
-            assertThat(details.ticket().orElse(null)).isEqualTo(kept ? new Ticket("r1", "") : null);
+                            at(sink, token)
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
+                    .isEqualTo(kept ? accepted.withTicket(new Ticket("r1", "")) : accepted);
             assertThat(sink.request().target()).startsWith("/1/messages.json?");
         }
     }
@@ -134,7 +135,11 @@ final class PushoverTest {
     @Test
     void aQuotaThatIsUsedUpIsARefusal() throws InterruptedException {
         try (var sink = new Sink(Sink.json(429, "{\"status\":0,\"errors\":[\"limit\"]}"))) {
-            assertThat(at(sink, "t").send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            at(sink, "t")
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivery.Refused.class);
         }
     }
@@ -160,16 +165,17 @@ final class PushoverTest {
 
     private static Delivery send(Notifier notifier, int second) throws InterruptedException {
         return notifier.send(
-                new Notification(
-                        "g",
-                        "r",
-                        Labels.EMPTY,
-                        Labels.EMPTY,
-                        List.of(Fixtures.firing("a")),
-                        "",
-                        Fixtures.NOW.plusSeconds(second),
-                        Map.of(),
-                        "k"));
+                SendRequest.first(
+                        new Notification(
+                                "g",
+                                "r",
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                List.of(Fixtures.firing("a")),
+                                "",
+                                Fixtures.NOW.plusSeconds(second),
+                                Map.of(),
+                                "k")));
     }
 
     @ParameterizedTest
@@ -186,11 +192,9 @@ final class PushoverTest {
                                     .formatted(
                                             sink.url(),
                                             configured == null ? "" : "priority: " + configured));
-            new SendDetails(
-                            new SendContext(Map.of(alert.fingerprint(), urgency), false, 0),
-                            List.of())
-                    .during(() ->
-                            notifier.send(Fixtures.notification(alert, Fixtures.resolved("b"))));
+            var context = new SendContext(Map.of(alert.fingerprint(), urgency), false, 0);
+            var about = Fixtures.notification(alert, Fixtures.resolved("b"));
+            notifier.send(new SendRequest(about, context, List.of(), Map.of()));
             assertThat(sink.request().target()).contains("&priority=" + priority + "&");
         }
     }

@@ -10,6 +10,7 @@ import tocsin.integration.Json;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -32,7 +33,8 @@ final class RocketChatTest {
     @Test
     void aMessageIsPosted() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -52,7 +54,8 @@ final class RocketChatTest {
     void anErrorResponseIsReported() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"success\":false,\"error\":\"no room\"}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
                     .isEqualTo("channel \"#ops\": error response from Rocketchat: no room");
             assertThat(sink.request().header("X-Auth-Token")).isEqualTo("secret-token");
@@ -78,7 +81,7 @@ final class RocketChatTest {
                             "{api_url: '"
                                     + sink.url()
                                     + "', token: t, token_id: i, message_text: '{{ .Status }}'}")
-                    .send(Fixtures.group(1, "x"));
+                    .send(SendRequest.first(Fixtures.group(1, "x")));
             assertThat(sink.request().json())
                     .containsEntry("text", "firing")
                     .containsKey("attachments");

@@ -18,6 +18,7 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -105,7 +106,7 @@ final class BlockKitTest {
     @ValueSource(strings = {"\"}],\"channel\":\"x", "a\\b\n\tc", "true", "a: [1]", "{{ .Status }}"})
     void alertTextStaysAString(String text) throws Exception {
         slack.then(BlockKitTest::validating);
-        notifier(BLOCKS).send(Fixtures.group(1, text));
+        notifier(BLOCKS).send(SendRequest.first(Fixtures.group(1, text)));
         assertThat(last().at("/blocks/1/text/text").textValue()).isEqualTo(text);
         assertThat(last().at("/blocks/1/text/verbatim").booleanValue()).isTrue();
         assertThat(last().at("/blocks/1").has("accessory")).isFalse();
@@ -116,7 +117,7 @@ final class BlockKitTest {
     @Test
     void aLargeGroupFitsAndKeepsItsFooterAndButtons() throws Exception {
         slack.then(BlockKitTest::validating);
-        notifier(BLOCKS).send(Fixtures.group(100, "🔥".repeat(4_000)));
+        notifier(BLOCKS).send(SendRequest.first(Fixtures.group(100, "🔥".repeat(4_000))));
         assertThat(last().at("/blocks/46").toString()).contains("and 55 more alerts");
         assertThat(last().at("/blocks/47").toString()).contains("404");
         assertThat(last().at("/blocks/48").toString()).contains("Acknowledge");
@@ -128,9 +129,10 @@ final class BlockKitTest {
         slack.then(BlockKitTest::validating);
         notifier(BLOCKS + "update_message: true\nthread_replies: true")
                 .send(
-                        Fixtures.notification(
-                                Map.of("threadTs", "1.2", "channelId", "C1"),
-                                Fixtures.resolved("a")));
+                        SendRequest.first(
+                                Fixtures.notification(
+                                        Map.of("threadTs", "1.2", "channelId", "C1"),
+                                        Fixtures.resolved("a"))));
         assertThat(slack.requests())
                 .map(Sink.Request::target)
                 .containsExactly("/chat.update", "/chat.postMessage");
@@ -154,7 +156,7 @@ final class BlockKitTest {
                             cause.equals("template_error")
                                     ? BLOCKS.replace("404", "'{{ .Missing }}'")
                                     : BLOCKS);
-            assertThat(notifier.send(Fixtures.group(1, "x")))
+            assertThat(notifier.send(SendRequest.first(Fixtures.group(1, "x"))))
                     .isInstanceOf(Delivery.Delivered.class);
             assertThat(last().at("/attachments/0/title").asText()).startsWith("[FIRING:1]");
             assertThat(last().at("/attachments/1/blocks/0/elements")).hasSize(4);
@@ -171,7 +173,9 @@ final class BlockKitTest {
                         example.substring(example.lastIndexOf("send_resolved"))
                                 .replaceAll("(?m)^ {8}", "")
                                 .replace("buttons:", "buttons:\n  signing_secret: s"));
-        notifier.send(Fixtures.notification(Fixtures.firing("a"), Fixtures.resolved("b")));
+        notifier.send(
+                SendRequest.first(
+                        Fixtures.notification(Fixtures.firing("a"), Fixtures.resolved("b"))));
         assertThat(slack.request().body())
                 .contains(
                         "#a30200",
@@ -246,10 +250,10 @@ final class BlockKitTest {
     @Test
     void oneTemplateRendersAllBlocksWithinTheSameLimits() throws Exception {
         slack.then(BlockKitTest::validating);
-        notifier(ONE_TEMPLATE).send(Fixtures.group(1, "\"{{ .Status }}\n"));
+        notifier(ONE_TEMPLATE).send(SendRequest.first(Fixtures.group(1, "\"{{ .Status }}\n")));
         assertThat(last().at("/blocks/1/text/text").textValue()).isEqualTo("\"{{ .Status }}\n");
         assertThat(last().has("attachments")).isFalse();
-        notifier(ONE_TEMPLATE).send(Fixtures.group(60, "x".repeat(4_000)));
+        notifier(ONE_TEMPLATE).send(SendRequest.first(Fixtures.group(60, "x".repeat(4_000))));
         assertThat(last().at("/blocks/47").toString()).contains("and 14 more blocks");
         assertThat(last().at("/blocks/48").toString()).contains("Acknowledge");
     }
@@ -260,7 +264,7 @@ final class BlockKitTest {
             throws Exception {
         slack.then(OK);
         Notifier notifier = notifier("blocks: '{{ .CommonAnnotations.description }}'");
-        notifier.send(Fixtures.group(1, output));
+        notifier.send(SendRequest.first(Fixtures.group(1, output)));
         assertThat(last().at("/attachments/0/title").asText()).startsWith("[FIRING:1]");
         assertThat(Fixtures.degradations(notifier)).contains("blocks");
     }

@@ -30,6 +30,7 @@ import tocsin.layout.internal.Message;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ final class SlackLayoutTest {
                             new SlackKind(),
                             Fixtures.withTemplates(),
                             "{layout: tocsin, api_url: '%s', %s}".formatted(sink.url(), fields));
-            assertThat(ExampleAlerts.withTrends(slack).send(about))
+            assertThat(ExampleAlerts.withTrends(slack).send(SendRequest.first(about)))
                     .isInstanceOf(Delivery.Delivered.class);
             return sink.requests().getLast().body();
         }

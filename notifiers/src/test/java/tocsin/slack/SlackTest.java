@@ -16,6 +16,7 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -49,7 +50,8 @@ final class SlackTest {
     @Test
     void theDefaultMessageIsUpstreams() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().target()).isEqualTo("/services/secret-token");
             assertThat(sink.request().header("Content-Type")).isEqualTo("application/json");
             assertThat(sink.request().json())
@@ -126,7 +128,7 @@ final class SlackTest {
                             new SlackKind(),
                             Map.of("slack_api_url", sink.url() + "/global"),
                             EVERY_FIELD)
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().target()).isEqualTo("/global");
             assertThat(sink.request().body()).isEqualTo(EVERY_FIELD_SENT);
         }
@@ -136,7 +138,8 @@ final class SlackTest {
     void aWebhookResponseOtherThanOkIsAFailure() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, "no_text"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
                     .isEqualTo("channel \"#ops\": received an error response from Slack: no_text");
         }
@@ -145,11 +148,19 @@ final class SlackTest {
     @Test
     void rocketChatResponsesAreUnderstood() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"success\":true}"))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
         }
         try (var sink = new Sink(Sink.json(200, "{\"success\":false,\"error\":\"no\"}"))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Refused.class);
         }
     }
@@ -160,7 +171,7 @@ final class SlackTest {
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
-                            .send(Fixtures.notification(Fixtures.firing("a")));
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().header("Authorization")).isEqualTo("Bearer secret-token");
             assertThat(sink.request().json()).doesNotContainKeys("ts", "thread_ts");
@@ -173,7 +184,10 @@ final class SlackTest {
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
-                            .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
+                            .send(
+                                    SendRequest.first(
+                                            Fixtures.notification(
+                                                    THREAD_DATA, Fixtures.resolved("a"))));
             assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().target()).isEqualTo("/api/chat.update");
             assertThat(sink.request().json())
@@ -188,7 +202,10 @@ final class SlackTest {
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", thread_replies: true")
-                            .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
+                            .send(
+                                    SendRequest.first(
+                                            Fixtures.notification(
+                                                    THREAD_DATA, Fixtures.resolved("a"))));
             assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().target()).isEqualTo("/api/chat.postMessage");
             assertThat(sink.request().json())
@@ -202,7 +219,9 @@ final class SlackTest {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
             bot(sink.url(), ", update_message: true, thread_replies: true")
-                    .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
+                    .send(
+                            SendRequest.first(
+                                    Fixtures.notification(THREAD_DATA, Fixtures.resolved("a"))));
             assertThat(sink.requests())
                     .extracting(Sink.Request::target)
                     .containsExactly("/api/chat.update", "/api/chat.postMessage");
@@ -220,8 +239,13 @@ final class SlackTest {
                         Sink.json(second, posted.replace("1.2", "9.9")),
                         Sink.json(200, posted))) {
             var bot = bot(sink.url(), ", post_updates_to_thread: true, update_message: " + update);
-            var first = (Delivered) bot.send(Fixtures.notification(Fixtures.firing("a")));
-            bot.send(Fixtures.notification(first.receiverData(), Fixtures.resolved("a")));
+            var first =
+                    (Delivered)
+                            bot.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
+            bot.send(
+                    SendRequest.first(
+                            Fixtures.notification(first.receiverData(), Fixtures.resolved("a"))));
             assertThat(sink.requests())
                     .map(each -> each.json().getOrDefault("thread_ts", "-").toString())
                     .containsExactly(threads.split(" "));
@@ -237,7 +261,10 @@ final class SlackTest {
                         Sink.json(200, "{\"ok\":true,\"ts\":\"3.4\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
-                            .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a")));
+                            .send(
+                                    SendRequest.first(
+                                            Fixtures.notification(
+                                                    THREAD_DATA, Fixtures.firing("a"))));
             assertThat(((Delivered) delivery).receiverData()).containsEntry("threadTs", "3.4");
             assertThat(sink.requests().getLast().target()).isEqualTo("/api/chat.postMessage");
             assertThat(sink.requests().getLast().json())
@@ -263,7 +290,10 @@ final class SlackTest {
         try (var sink = new Sink(error(error), Sink.json(200, "{\"ok\":true}"))) {
             assertThat(
                             bot(sink.url(), ", " + setting + ": true")
-                                    .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a"))))
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(
+                                                            THREAD_DATA, Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests().getLast().json())
                     .containsKey("attachments")
@@ -283,7 +313,10 @@ final class SlackTest {
         try (var sink = new Sink(error(error))) {
             assertThat(
                             bot(sink.url(), ", update_message: true")
-                                    .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a"))))
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(
+                                                            THREAD_DATA, Fixtures.firing("a")))))
                     .isInstanceOf(TryLater.class);
             assertThat(sink.requests()).hasSize(1);
         }
@@ -295,7 +328,11 @@ final class SlackTest {
                 new Sink(
                         error("attachment_payload_limit_exceeded"),
                         Sink.json(200, "{\"ok\":true}"))) {
-            assertThat(bot(sink.url(), "").send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            bot(sink.url(), "")
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests().getLast().json()).containsOnlyKeys("channel", "text");
             assertThat(sink.requests().getLast().body()).contains("[FIRING:1] HighCPU");
@@ -312,10 +349,13 @@ final class SlackTest {
                         Sink.json(200, "<html>"))) {
             Notifier bot = bot(sink.url(), "");
             var about = Fixtures.notification(Fixtures.firing("a"));
-            assertThat(((TryLater) bot.send(about)).reason()).isEqualTo(Reason.RATE_LIMITED);
-            assertThat(((Refused) bot.send(about)).reason()).isEqualTo(Reason.AUTH_ERROR);
-            assertThat(((Refused) bot.send(about)).reason()).isEqualTo(Reason.CLIENT_ERROR);
-            assertThat(bot.send(about)).isInstanceOf(TryLater.class);
+            assertThat(((TryLater) bot.send(SendRequest.first(about))).reason())
+                    .isEqualTo(Reason.RATE_LIMITED);
+            assertThat(((Refused) bot.send(SendRequest.first(about))).reason())
+                    .isEqualTo(Reason.AUTH_ERROR);
+            assertThat(((Refused) bot.send(SendRequest.first(about))).reason())
+                    .isEqualTo(Reason.CLIENT_ERROR);
+            assertThat(bot.send(SendRequest.first(about))).isInstanceOf(TryLater.class);
         }
     }
 
@@ -357,7 +397,8 @@ final class SlackTest {
                         .formatted("x".repeat(100_000));
         try (var sink = new Sink(Sink.json(200, response))) {
             Delivery delivery =
-                    bot(sink.url(), "").send(Fixtures.notification(Fixtures.firing("a")));
+                    bot(sink.url(), "")
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery).isInstanceOf(Delivered.class);
         }
     }

@@ -13,6 +13,7 @@ import tocsin.http.TestCertificate;
 import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
 import tocsin.notify.Delivery;
+import tocsin.notify.SendRequest;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class AwsCaBundleTest {
                                             new SnsKind(),
                                             network,
                                             config.formatted(server.getAddress().getPort()))
-                                    .send(Fixtures.group(1, "")))
+                                    .send(SendRequest.first(Fixtures.group(1, ""))))
                     .isInstanceOf(Delivery.Delivered.class);
         } finally {
             server.stop(0);

@@ -19,6 +19,7 @@ import tocsin.integration.Fixtures;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -90,7 +91,7 @@ final class AwsCredentialsTest {
     }
 
     private static Delivery send(Notifier notifier) throws InterruptedException {
-        return notifier.send(Fixtures.group(1, ""));
+        return notifier.send(SendRequest.first(Fixtures.group(1, "")));
     }
 
     /// Sends twice, so that callers can check that credentials are cached.

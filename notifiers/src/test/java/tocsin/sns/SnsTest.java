@@ -9,6 +9,7 @@ import tocsin.integration.Fixtures;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -27,7 +28,8 @@ final class SnsTest {
     @Test
     void aSignedFormIsPosted() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().body())
                     .startsWith("Action=Publish&Version=2010-03-31&TopicArn=arn%3Aaws%3Asns")
                     .contains("&Subject=%3Csns.default.subject%3E&")
@@ -51,7 +53,7 @@ final class SnsTest {
                                 new SnsKind(),
                                 Map.of(),
                                 "{api_url: '{{ fail }}', phone_number: '+1', sigv4: {}}")
-                        .send(Fixtures.notification(Fixtures.firing("a")));
+                        .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
         assertThat(((Refused) delivery).cause())
                 .startsWith("region not configured in sigv4.region");
     }
@@ -83,7 +85,11 @@ final class SnsTest {
                             "{api_url: '%s', phone_number: '+15555550101', sigv4: {region: eu-west-1, access_key: AKID, secret_key: secret-token}}"
                                     .formatted(sink.url()));
 
-            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))).toString())
+            assertThat(
+                            notifier.send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a"))))
+                                    .toString())
                     .contains("400: <number> is not valid");
         }
     }

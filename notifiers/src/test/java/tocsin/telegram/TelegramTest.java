@@ -12,6 +12,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +35,8 @@ final class TelegramTest {
     @Test
     void aMessageIsSent() throws InterruptedException {
         try (var sink = new Sink(success())) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -54,7 +56,8 @@ final class TelegramTest {
                                 "{\"ok\":false,\"description\":\"slow\","
                                         + "\"parameters\":{\"retry_after\":5}}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((TryLater) delivery).pause()).isEqualTo(Duration.ofSeconds(5));
         }
     }
@@ -76,7 +79,11 @@ final class TelegramTest {
         String reply =
                 "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}";
         try (var sink = new Sink(Sink.json(400, reply))) {
-            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier(sink.url())
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOfSatisfying(
                             Refused.class,
                             refused ->
@@ -97,7 +104,9 @@ final class TelegramTest {
                             "{api_url: '"
                                     + sink.url()
                                     + "', bot_token: secret, chat_id: 1, timeout: 70ms}");
-            assertThat(((TryLater) notifier.send(Fixtures.group(1, "x"))).cause())
+            assertThat(
+                            ((TryLater) notifier.send(SendRequest.first(Fixtures.group(1, "x"))))
+                                    .cause())
                     .contains("timed out");
         }
     }

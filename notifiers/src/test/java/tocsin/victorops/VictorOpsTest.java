@@ -9,6 +9,7 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -28,7 +29,8 @@ final class VictorOpsTest {
     @Test
     void anIncidentIsOpened() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Json.object(
@@ -45,7 +47,8 @@ final class VictorOpsTest {
     @Test
     void aResolvedGroupSendsARecovery() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier(sink.url())
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
             assertThat(sink.request().json()).containsEntry("message_type", "RECOVERY");
             assertThat(sink.request().target()).isEqualTo("/secret-token/team%20sre");
         }

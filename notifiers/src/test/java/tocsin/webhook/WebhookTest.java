@@ -11,6 +11,7 @@ import tocsin.integration.Fixtures;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,10 @@ final class WebhookTest {
         try (var sink = new Sink(Sink.text(200, ""))) {
             notifier(sink.url())
                     .send(
-                            Fixtures.notification(
-                                    Fixtures.firing("a:9100"), Fixtures.resolved("b<9100")));
+                            SendRequest.first(
+                                    Fixtures.notification(
+                                            Fixtures.firing("a:9100"),
+                                            Fixtures.resolved("b<9100"))));
             assertThat(sink.request().header("Idempotency-Key")).startsWith("0123456789abcdef");
             assertThat(sink.request().header("Content-Type")).isEqualTo("application/json");
             assertThat(sink.request().body())
@@ -71,7 +74,10 @@ final class WebhookTest {
                               '{{ team }}': [yes, 'yes', 1.10, "{a: 1, b: [x]}", '', '0x10']
                             """
                                     .formatted(sink.url()))
-                    .send(Fixtures.notification(Fixtures.firing("a"), Fixtures.firing("b")));
+                    .send(
+                            SendRequest.first(
+                                    Fixtures.notification(
+                                            Fixtures.firing("a"), Fixtures.firing("b"))));
             assertThat(sink.request().target()).isEqualTo("/firing");
             assertThat(sink.request().body())
                     .isEqualTo(
@@ -86,7 +92,10 @@ final class WebhookTest {
     void alertsBeyondTheLimitAreCounted() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
             Fixtures.read(new WebhookKind(), Map.of(), "{url: '" + sink.url() + "', max_alerts: 1}")
-                    .send(Fixtures.notification(Fixtures.firing("a"), Fixtures.firing("b")));
+                    .send(
+                            SendRequest.first(
+                                    Fixtures.notification(
+                                            Fixtures.firing("a"), Fixtures.firing("b"))));
             assertThat(sink.request().json()).containsEntry("truncatedAlerts", 1L);
         }
     }
@@ -95,7 +104,7 @@ final class WebhookTest {
     void anEmptyUrlIsRefused() throws InterruptedException {
         Delivery delivery =
                 Fixtures.read(new WebhookKind(), Map.of(), "{url: '<secret>'}")
-                        .send(Fixtures.notification(Fixtures.firing("a")));
+                        .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
         assertThat(delivery).isInstanceOf(Refused.class);
     }
 
@@ -138,7 +147,7 @@ final class WebhookTest {
                               json: '{{ list (index .Alerts 0).Annotations.description | toJson }}'
                             """
                                     .formatted(sink.url()))
-                    .send(Fixtures.group(1, text));
+                    .send(SendRequest.first(Fixtures.group(1, text)));
             assertThat(sink.request().json())
                     .isEqualTo(
                             Map.of(

@@ -12,6 +12,7 @@ import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Map;
 
@@ -31,8 +32,8 @@ final class WeChatTest {
     void aTokenIsFetchedAndCached() throws InterruptedException {
         try (var sink = new Sink(success())) {
             Notifier notifier = notifier(sink.url());
-            notifier.send(Fixtures.notification(Fixtures.firing("a")));
-            notifier.send(Fixtures.notification(Fixtures.firing("a")));
+            notifier.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
+            notifier.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.requests())
                     .extracting(each -> each.method() + " " + each.target())
                     .containsExactly(
@@ -57,9 +58,13 @@ final class WeChatTest {
         try (var sink =
                 new Sink(success(), Sink.json(200, "{\"errcode\":42001}"), success(), success())) {
             Notifier notifier = notifier(sink.url());
-            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(TryLater.class);
-            assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(
+                            notifier.send(
+                                    SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivered.class);
             assertThat(sink.requests()).hasSize(4);
         }
@@ -69,7 +74,8 @@ final class WeChatTest {
     void aWrongSecretIsFinal() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"errcode\":40001}"))) {
             Delivery delivery =
-                    notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
+                    notifier(sink.url())
+                            .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
                     .isEqualTo("invalid APISecret for CorpID: corp");
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What schedules, heartbeats and problems need of a pipeline. `AlertPipeline.unwrap` returns it.
+/// What schedules, heartbeats and problems need of a pipeline.
 public interface OnCallHost {
     /// Replaces the escalation steps and schedules. The pipeline's configuration must be replaced
     /// next.

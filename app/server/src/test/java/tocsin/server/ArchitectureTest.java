@@ -189,31 +189,6 @@ class ArchitectureTest {
         assertThat(used).containsExactlyInAnyOrder(entries.split(" "));
     }
 
-    /// A released class cannot expose an `internal` type. So whoever needs what is behind such a
-    /// class unwraps it once, and passes the result on.
-    @Test
-    void eachReleasedFacadeIsUnwrappedOnlyWhereItIsMet() {
-        var callers = new TreeSet<String>();
-        for (JavaClass type : CLASSES) {
-            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                if (access.getTarget()
-                        .getFullName()
-                        .matches("tocsin\\..*\\.unwrap\\(java.lang.Class\\)")) {
-                    callers.add(type.getSimpleName() + "." + access.getOrigin().getName());
-                }
-            }
-        }
-        assertThat(callers)
-                .containsExactlyInAnyOrder(
-                        "PipelinePart.<init>",
-                        "VirtualPipeline.<init>",
-                        "AlertPipeline.<init>",
-                        "Notifications.<init>",
-                        "Integration.followUp",
-                        "IntegrationFollowUp.of",
-                        "ObservedNotifier.unwrap");
-    }
-
     /// A package and its own `internal` are one slice if they use each other, as when a released
     /// class delegates. A cycle through any third package is still found.
     private static final class ByPackage implements SliceAssignment {

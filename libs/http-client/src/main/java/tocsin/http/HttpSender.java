@@ -8,7 +8,6 @@ import tocsin.http.HttpSettings.Authorization;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-import tocsin.notify.Delivery;
 import tocsin.tenant.internal.TenantHeader;
 import tocsin.url.WebUrl;
 
@@ -464,11 +463,6 @@ public final class HttpSender {
                                         field -> field.getLowerCaseName(),
                                         field -> Objects.toString(field.getValue(), ""),
                                         (a, b) -> a + ", " + b)));
-    }
-
-    /// Sends a request and classifies the response by its status.
-    public Delivery deliver(Request request) throws IOException, InterruptedException {
-        return Answers.judge(send(request));
     }
 
     /// The `Content-Type` header for JSON.

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.ScriptedServer.Action;
-import tocsin.notify.Delivery;
 import tocsin.testkit.Await;
 
 import java.io.IOException;
@@ -134,7 +133,11 @@ final class ConnectionsTest {
     }
 
     private static boolean inDoubt(IOException failure) {
-        return ((Delivery.TryLater) Answers.trouble(failure)).perhapsTaken();
+        return switch (RequestFailure.of(failure).kind()) {
+            case TIMED_OUT, IN_DOUBT -> true;
+            case NOT_PROCESSED -> false;
+            case UNSENDABLE, LOGIN_REQUIRED -> throw new AssertionError("not retried", failure);
+        };
     }
 
     @ParameterizedTest

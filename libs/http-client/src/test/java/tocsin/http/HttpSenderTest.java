@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-import tocsin.notify.Delivery;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -273,11 +272,7 @@ final class HttpSenderTest {
     }
 
     private static void assertIsLogin(IOException failure) {
-        assertThat(Answers.trouble(failure))
-                .isInstanceOfSatisfying(
-                        Delivery.Refused.class,
-                        refused ->
-                                assertThat(refused.reason()).isEqualTo(Delivery.Reason.AUTH_ERROR));
+        assertThat(RequestFailure.of(failure).kind()).isEqualTo(RequestFailure.Kind.LOGIN_REQUIRED);
     }
 
     private static Sink.Reply redirect(int status) {
@@ -565,7 +560,7 @@ final class HttpSenderTest {
 
     private String error(String yaml, String url) {
         IOException failure = catchThrowableOfType(IOException.class, () -> send(yaml, url));
-        return Answers.trouble(failure).toString();
+        return RequestFailure.of(failure).toString();
     }
 
     @ParameterizedTest

@@ -1,10 +1,10 @@
 package tocsin.googlechat.internal;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
@@ -22,7 +22,7 @@ import tocsin.layout.internal.Room;
 import tocsin.layout.internal.TextFormat;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 
 import java.io.IOException;
 import java.net.URI;
@@ -61,8 +61,8 @@ record GoogleChat(
     }
 
     @Override
-    public Preview preview(Notification notification, Renderer render) throws InterruptedException {
-        Content content = content(notification, render);
+    public Preview preview(SendRequest request, Renderer render) throws InterruptedException {
+        Content content = content(request, render);
         return Preview.of(
                 title(content.message(), render, Markup.PLAIN),
                 HtmlMarkup.toText(content.ownHtml()),
@@ -70,11 +70,12 @@ record GoogleChat(
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
-        Content content = content(notification, render);
+        Notification notification = request.notification();
+        Content content = content(request, render);
         String thread =
-                SendDetails.current().context().hasNews()
+                request.context().hasNews()
                         ? notification.idempotencyKey()
                         : notification
                                 .receiverData()
@@ -101,18 +102,17 @@ record GoogleChat(
             }
         }
         Delivery result = Answers.judge(response);
-        return result instanceof Delivery.Delivered(_, String reply)
-                ? new Delivery.Delivered(Map.of(THREAD, thread), reply)
+        return result instanceof Delivery.Delivered delivered
+                ? delivered.withReceiverData(Map.of(THREAD, thread))
                 : result;
     }
 
-    private Content content(Notification notification, Renderer render)
-            throws InterruptedException {
+    private Content content(SendRequest request, Renderer render) throws InterruptedException {
         String own = render.fit(render.html(message), OWN_TEXT, HtmlMarkup.INSTANCE).strip();
         Room room =
                 Room.ofChat(
                         each -> Json.encode(CardFormat.widgets(own, each)).length <= CARD.max());
-        return new Content(own, builtIn.around(own, notification, room));
+        return new Content(own, builtIn.around(own, request, room));
     }
 
     private String title(Message drawn, Renderer render, Markup markup) {

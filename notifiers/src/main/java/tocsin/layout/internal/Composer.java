@@ -4,7 +4,8 @@ import tocsin.integration.AlertReference;
 import tocsin.integration.Urls;
 import tocsin.labels.Fingerprint;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
+import tocsin.notify.internal.SendContext;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class Composer {
     private static final int MIN_TEXT = 64;
 
     private final Notification notification;
-    private final SendDetails details;
+    private final SendContext context;
     private final String externalUrl;
     private final Room room;
     private final List<Entry> entries;
@@ -34,12 +35,12 @@ final class Composer {
     private final String headline;
     private final List<Link> links;
 
-    Composer(Notification notification, SendDetails details, String externalUrl, Room room) {
-        this.notification = notification;
-        this.details = details;
+    Composer(SendRequest request, String externalUrl, Room room) {
+        this.notification = request.notification();
+        this.context = request.context();
         this.externalUrl = externalUrl;
         this.room = room;
-        entries = Entry.of(notification, details);
+        entries = Entry.of(request);
         list = new AlertList(entries, room, notification.now(), externalUrl);
         headline = Headline.of(entries);
         links = links();
@@ -98,7 +99,7 @@ final class Composer {
 
     private Message message(Extent extent, Map<Fingerprint, Trend> trends) {
         var blocks = new ArrayList<>(list.blocks(extent, trends));
-        int elsewhere = details.context().firingElsewhere();
+        int elsewhere = context.firingElsewhere();
         if (elsewhere > 0) {
             blocks.add(
                     new Block(

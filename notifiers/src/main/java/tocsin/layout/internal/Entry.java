@@ -7,7 +7,7 @@ import tocsin.integration.CommonLabels;
 import tocsin.labels.Labels;
 import tocsin.labels.internal.NaturalOrder;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
@@ -46,7 +46,8 @@ record Entry(
     }
 
     /// The alerts of a notification: the firing ones from the worst down, and then the others.
-    static List<Entry> of(Notification notification, SendDetails details) {
+    static List<Entry> of(SendRequest request) {
+        Notification notification = request.notification();
         List<Alert> alerts = notification.alerts();
         List<Labels> needed =
                 alerts.stream().map(Alert::labels).map(Places::withoutExporter).toList();
@@ -58,7 +59,7 @@ record Entry(
             // Two alerts may differ in nothing but their exporter.
             Labels labels =
                     copies.getOrDefault(needed.get(i), 1L) == 1 ? needed.get(i) : alert.labels();
-            Urgency urgency = details.urgency(alert);
+            Urgency urgency = request.urgency(alert);
             Change firing = urgency == Urgency.NEW ? Change.NEW : Change.STILL_FIRING;
             boolean isResolved = alert.isResolved(notification.now());
             entries.add(

@@ -5,8 +5,7 @@ import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.Settings;
 import tocsin.labels.Quoting;
-import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,21 +112,21 @@ public final class Layout {
         trends = source;
     }
 
-    /// The message of the request that this thread is making. Blocks while it waits for the trends.
-    public Message compose(Notification notification, Room room) throws InterruptedException {
-        return new Composer(notification, SendDetails.current(), externalUrl, room).compose(trends);
+    /// The message of a request. Blocks while it waits for the trends.
+    public Message compose(SendRequest request, Room room) throws InterruptedException {
+        return new Composer(request, externalUrl, room).compose(trends);
     }
 
     /// That message without its blocks, for a text that the user writes.
-    public Message frame(Notification notification, Room room) {
-        return new Composer(notification, SendDetails.current(), externalUrl, room).frame();
+    public Message frame(SendRequest request, Room room) {
+        return new Composer(request, externalUrl, room).frame();
     }
 
     /// The message around a user's text. The alerts take the place of a text that is blank, as it
     /// is if its template has failed.
-    public Message around(String ownText, Notification notification, Room room)
+    public Message around(String ownText, SendRequest request, Room room)
             throws InterruptedException {
-        return ownText.isBlank() ? compose(notification, room) : frame(notification, room);
+        return ownText.isBlank() ? compose(request, room) : frame(request, room);
     }
 
     /// The user's title, or else the message's headline.
@@ -141,12 +140,9 @@ public final class Layout {
     /// The title of an incident: the layout's headline, unless there is no layout or the user has
     /// set the field.
     public static String incidentTitle(
-            Optional<Layout> layout,
-            Notification notification,
-            MessageField field,
-            Renderer render) {
+            Optional<Layout> layout, SendRequest request, MessageField field, Renderer render) {
         return layout.isEmpty() || layout.get().isReplaced(Part.HEADING)
                 ? render.required(field)
-                : Headline.of(Entry.of(notification, SendDetails.current()));
+                : Headline.of(Entry.of(request));
     }
 }

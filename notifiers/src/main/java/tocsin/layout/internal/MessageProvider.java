@@ -3,8 +3,8 @@ package tocsin.layout.internal;
 import tocsin.integration.Provider;
 import tocsin.integration.ProviderNotifier;
 import tocsin.integration.Renderer;
-import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ public interface MessageProvider extends Provider {
     Optional<Layout> layout();
 
     /// Renders what `send` would send.
-    Preview preview(Notification notification, Renderer render) throws InterruptedException;
+    Preview preview(SendRequest request, Renderer render) throws InterruptedException;
 
     /// That of a notifier as the configuration has it.
     static Optional<MessageProvider> of(Notifier notifier) {

@@ -4,7 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.integration.TextLimit;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.receipt.internal.Urgency;
 
 import java.util.ArrayList;
@@ -27,26 +27,24 @@ final class DefaultText {
 
     private static final TextLimit NAME = new TextLimit(60, TextLimit.Unit.UTF16);
 
-    private final Notification notification;
+    private final SendRequest request;
 
     /// Most urgent first.
     private final List<Alert> firing;
 
-    DefaultText(Notification notification) {
-        this.notification = notification;
+    DefaultText(SendRequest request) {
+        this.request = request;
+        Notification notification = request.notification();
         this.firing =
                 notification.alerts().stream()
                         .filter(alert -> !alert.isResolved(notification.now()))
-                        .sorted(Comparator.comparing(this::urgency))
+                        .sorted(Comparator.comparing(request::urgency))
                         .toList();
-    }
-
-    private Urgency urgency(Alert alert) {
-        return SendDetails.current().urgency(alert);
     }
 
     /// The notification for [#TEMPLATE].
     Notification ordered() {
+        Notification notification = request.notification();
         return firing.isEmpty() ? notification : notification.with(firing);
     }
 
@@ -57,7 +55,7 @@ final class DefaultText {
         }
         List<String> names =
                 firing.stream()
-                        .filter(alert -> urgency(alert) != Urgency.ACKNOWLEDGED)
+                        .filter(alert -> request.urgency(alert) != Urgency.ACKNOWLEDGED)
                         .map(DefaultText::name)
                         .distinct()
                         .toList();
@@ -71,7 +69,9 @@ final class DefaultText {
     private String place(String opening) {
         String instance = firing.getFirst().labels().get("instance");
         Labels labels =
-                instance.isEmpty() ? notification.groupLabels() : Labels.of("instance", instance);
+                instance.isEmpty()
+                        ? request.notification().groupLabels()
+                        : Labels.of("instance", instance);
         var missing = new ArrayList<String>();
         for (int i = 0; i < labels.size(); i++) {
             if (!opening.contains(labels.value(i))) {

@@ -1,8 +1,9 @@
 package tocsin.twilio.internal;
 
 import tocsin.http.Answer;
-import tocsin.http.Answers;
+import tocsin.http.RequestFailure;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Degradation;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
@@ -10,10 +11,9 @@ import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
-import tocsin.integration.internal.FollowUps;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Ticket;
@@ -64,9 +64,9 @@ record Twilio(
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
-
+        Notification notification = request.notification();
         String code = TwilioCallback.code(notification);
         Optional<URI> answerAt = callback.map(Callback::url).filter(_ -> notification.isFiring());
         var form = new HashMap<>(Map.of("To", to, "From", from));
@@ -75,14 +75,14 @@ record Twilio(
             if (notification.isFiring()) {
                 form.put("MachineDetection", "Enable");
             }
-            String spoken = words(notification, SPOKEN, render);
+            String spoken = words(request, SPOKEN, render);
             form.put(
                     "Twiml",
                     answerAt.map(url -> Twiml.askForKey(spoken, url)).orElse(Twiml.say(spoken)));
         } else {
             form.put("ValidityPeriod", String.valueOf(SMS_VALIDITY.toSeconds()));
             String hint = answerAt.isPresent() ? "\nTo acknowledge, reply: ack " + code : "";
-            form.put("Body", words(notification, WRITTEN.minus(hint), render) + hint);
+            form.put("Body", words(request, WRITTEN.minus(hint), render) + hint);
         }
         Answer response = api.create(mode.resource, form);
         if (!response.isSuccess()) {
@@ -97,15 +97,16 @@ record Twilio(
         if (!id.matches("\\w{1,64}")) {
             return Answers.judge(response);
         }
-        SendDetails.current().setTicket(new Ticket(id, replyKey));
-        return new Delivery.Delivered(Map.of(), "queued as " + id);
+
+        return new Delivery.Delivered(Map.of(), "queued as " + id)
+                .withTicket(new Ticket(id, replyKey));
     }
 
-    private String words(Notification notification, TextLimit limit, Renderer render) {
+    private String words(SendRequest request, TextLimit limit, Renderer render) {
         if (!text.template().equals(DefaultText.TEMPLATE)) {
             return fit(render.required(text).strip(), limit, render);
         }
-        var standard = new DefaultText(notification);
+        var standard = new DefaultText(request);
         String opening = render.about(standard.ordered()).required(text).strip();
         String details = standard.details(opening);
         return fit(opening, limit.minus(details), render) + details;
@@ -144,7 +145,7 @@ record Twilio(
                     ? outcome(Json.object(response.text()))
                     : new Failed("unexpected status code " + response.status());
         } catch (IOException e) {
-            return FollowUps.failed(e);
+            return new FollowUp.Failed(RequestFailure.of(e).message());
         }
     }
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tocsin.alert.internal.PhoneNumbers;
 import tocsin.http.Answer;
-import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
+import tocsin.integration.Answers;
 import tocsin.integration.Json;
 import tocsin.integration.Urls;
 import tocsin.notify.Delivery;

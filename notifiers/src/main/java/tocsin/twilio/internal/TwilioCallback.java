@@ -11,7 +11,6 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.outbox.Place;
-import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.receipt.internal.Replies;
 
 import java.io.IOException;
@@ -70,7 +69,7 @@ public final class TwilioCallback {
         var found = new HashMap<Place, Twilio>();
         for (Receiver receiver : receivers) {
             for (Integration each : receiver.integrations()) {
-                if (IntegrationFollowUp.of(each).orElse(null) instanceof Twilio twilio
+                if (each.followUp().orElse(null) instanceof Twilio twilio
                         && twilio.callback().isPresent()) {
                     found.put(new Place(receiver.name(), each.name(), each.index()), twilio);
                 }

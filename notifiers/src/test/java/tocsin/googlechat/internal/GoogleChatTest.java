@@ -14,8 +14,8 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.Urgency;
 
 import java.util.List;
@@ -48,14 +48,14 @@ final class GoogleChatTest {
     void aNewAlertOrAStepStartsAThread(Urgency urgency, boolean isStep, String thread)
             throws Exception {
         Alert alert = Fixtures.firing("a");
-        var details =
-                new SendDetails(
+        var request =
+                new SendRequest(
+                        keyed("later", Map.of("threadKey", "first"), alert),
                         new SendContext(Map.of(alert.fingerprint(), urgency), isStep, 0),
-                        List.of());
+                        List.of(),
+                        Map.of());
         try (var sink = new Sink(Sink.json(200, "{}"))) {
-            Delivery result =
-                    details.during(() ->
-                            chat(sink).send(keyed("later", Map.of("threadKey", "first"), alert)));
+            Delivery result = chat(sink).send(request);
 
             assertThat(sink.requests().getFirst().json().get("thread"))
                     .isEqualTo(Map.of("threadKey", thread));
@@ -69,9 +69,23 @@ final class GoogleChatTest {
         try (var sink = new Sink(Sink.json(200, "{}"))) {
             var first =
                     (Delivery.Delivered)
-                            chat(sink).send(keyed("one", Map.of(), Fixtures.firing("a")));
-            var _ = chat(sink).send(keyed("two", first.receiverData(), Fixtures.resolved("a")));
-            var _ = chat(sink).send(keyed("three", Map.of(), Fixtures.firing("a")));
+                            chat(sink)
+                                    .send(
+                                            SendRequest.first(
+                                                    keyed("one", Map.of(), Fixtures.firing("a"))));
+            var _ =
+                    chat(sink)
+                            .send(
+                                    SendRequest.first(
+                                            keyed(
+                                                    "two",
+                                                    first.receiverData(),
+                                                    Fixtures.resolved("a"))));
+            var _ =
+                    chat(sink)
+                            .send(
+                                    SendRequest.first(
+                                            keyed("three", Map.of(), Fixtures.firing("a"))));
 
             assertThat(sink.requests())
                     .allMatch(each ->
@@ -96,7 +110,7 @@ final class GoogleChatTest {
                         Sink.json(400, "{\"error\":{\"message\":\"Invalid JSON payload\"}}"),
                         Sink.json(200, "{}"))) {
             Notifier chat = chat(sink);
-            assertThat(chat.send(Fixtures.notification(Fixtures.firing("a"))))
+            assertThat(chat.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOf(Delivery.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .contains("CPU high on a", "threadKey")

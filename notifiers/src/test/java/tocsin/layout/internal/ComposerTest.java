@@ -15,8 +15,8 @@ import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.Urgency;
 
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class ComposerTest {
 
     private static Message compose(SendContext context, Notification about, Room room)
             throws InterruptedException {
-        return new Composer(about, new SendDetails(context, List.of()), "http://t", room)
+        return new Composer(new SendRequest(about, context, List.of(), Map.of()), "http://t", room)
                 .compose(alerts -> Map.of(alerts.getFirst().fingerprint(), ExampleAlerts.TREND));
     }
 

@@ -16,8 +16,8 @@ import tocsin.integration.Fixtures;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendRequest;
 import tocsin.notify.internal.SendContext;
-import tocsin.notify.internal.SendDetails;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.receipt.internal.Urgency;
@@ -50,18 +50,19 @@ final class TwilioTest {
     @Test
     void aCallSpeaksItsAlerts() throws Exception {
         try (var sink = new Sink(QUEUED)) {
-            var details = new SendDetails();
             Delivery result =
-                    details.during(() ->
-                            notifier(sink, "")
-                                    .send(
+                    notifier(sink, "")
+                            .send(
+                                    SendRequest.first(
                                             Fixtures.notification(
                                                     Fixtures.firing("<a&\u0001b>"),
                                                     Fixtures.firing("c"),
                                                     Fixtures.resolved("d"))));
 
-            assertThat(result).isEqualTo(new Delivery.Delivered(Map.of(), "queued as CA1"));
-            assertThat(details.ticket()).contains(new Ticket("CA1", ""));
+            assertThat(result)
+                    .isEqualTo(
+                            new Delivery.Delivered(Map.of(), "queued as CA1")
+                                    .withTicket(new Ticket("CA1", "")));
             assertThat(sink.request().target()).isEqualTo("/2010-04-01/Accounts/AC1/Calls.json");
             assertThat(sink.request().header("Authorization")).isEqualTo("Basic QUMxOnNlY3JldA==");
             assertThat(form(sink))
@@ -75,7 +76,8 @@ final class TwilioTest {
     @Test
     void anSmsExpiresAfterTenMinutes() throws Exception {
         try (var sink = new Sink(QUEUED)) {
-            notifier(sink, "mode: sms").send(Fixtures.notification(Fixtures.resolved("a")));
+            notifier(sink, "mode: sms")
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a"))));
 
             assertThat(sink.request().target()).endsWith("/Messages.json");
             assertThat(form(sink))
@@ -96,7 +98,8 @@ final class TwilioTest {
                                     + "&".repeat(141)
                                     + "', mode: "
                                     + mode);
-            notifier.send(Fixtures.notification(Fixtures.firing("&".repeat(9_000))));
+            notifier.send(
+                    SendRequest.first(Fixtures.notification(Fixtures.firing("&".repeat(9_000)))));
 
             String value = sink.request().body().replaceFirst(".*" + field + "([^&]*).*", "$1");
             assertThat(URLDecoder.decode(value, UTF_8)).hasSizeBetween(1_000, limit);
@@ -116,7 +119,9 @@ final class TwilioTest {
         try (var sink = new Sink(Sink.json(status, "{\"code\":" + code + ",\"message\":\"No\"}"))) {
             assertThat(
                             notifier(sink, "")
-                                    .send(Fixtures.notification(Fixtures.firing("a")))
+                                    .send(
+                                            SendRequest.first(
+                                                    Fixtures.notification(Fixtures.firing("a"))))
                                     .toString())
                     .startsWith(kind)
                     .contains("No (error " + code);
@@ -149,7 +154,7 @@ final class TwilioTest {
                                 "{\"status\":\"%s\",\"error_code\":%s}".formatted(status, code)))) {
             assertThat(
                             notifier(sink, "mode: " + mode)
-                                    .unwrap(FollowUp.class)
+                                    .followUp()
                                     .orElseThrow()
                                     .poll("X1")
                                     .toString())
@@ -215,8 +220,9 @@ final class TwilioTest {
                 Stream.of("Acked", "Old", "A", "B", "C", "D", "E", "F")
                         .map(TwilioTest::named)
                         .toArray(Alert[]::new);
-        var details =
-                new SendDetails(
+        var request =
+                new SendRequest(
+                        Fixtures.notification(alerts),
                         new SendContext(
                                 Map.of(
                                         alerts[0].fingerprint(),
@@ -225,9 +231,10 @@ final class TwilioTest {
                                         Urgency.UNANSWERED),
                                 false,
                                 0),
-                        List.of());
+                        List.of(),
+                        Map.of());
         try (var sink = new Sink(QUEUED)) {
-            details.during(() -> notifier(sink, "mode: sms").send(Fixtures.notification(alerts)));
+            notifier(sink, "mode: sms").send(request);
             assertThat(form(sink))
                     .startsWith(
                             "Body=Firing: A. 8 alerts in all. The first is on instance db1. Also:"
@@ -239,7 +246,10 @@ final class TwilioTest {
     void aLongSummaryDoesNotPushOutTheOtherNames() throws Exception {
         try (var sink = new Sink(QUEUED)) {
             notifier(sink, "")
-                    .send(Fixtures.notification(Fixtures.firing("x".repeat(900)), named("Down")));
+                    .send(
+                            SendRequest.first(
+                                    Fixtures.notification(
+                                            Fixtures.firing("x".repeat(900)), named("Down"))));
             assertThat(form(sink)).endsWith(" Also: Down.</Say></Response>");
         }
     }
@@ -260,7 +270,10 @@ final class TwilioTest {
             try (var sink = new Sink(Sink.json(400, body.formatted(number)))) {
                 assertThat(
                                 notifier(sink, "")
-                                        .send(Fixtures.notification(Fixtures.firing("a")))
+                                        .send(
+                                                SendRequest.first(
+                                                        Fixtures.notification(
+                                                                Fixtures.firing("a"))))
                                         .toString())
                         .contains("400: To <number> is bad");
             }
@@ -271,7 +284,7 @@ final class TwilioTest {
     void anApiKeyLogsInAndTheRingingTimeCanBeSet() throws Exception {
         try (var sink = new Sink(QUEUED)) {
             notifier(sink, "api_key_sid: SK1, api_key_secret: other, ring_timeout: 20s")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
+                    .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(sink.request().target()).contains("/Accounts/AC1/");
             assertThat(sink.request().header("Authorization")).isEqualTo("Basic U0sxOm90aGVy");
             assertThat(form(sink)).contains("&Timeout=20&");
@@ -281,14 +294,14 @@ final class TwilioTest {
     @Test
     void smsAreSpacedApartFromCalls() throws Exception {
         try (var sink = new Sink(QUEUED)) {
-            FollowUp call = notifier(sink, "ring_timeout: 2m").unwrap(FollowUp.class).orElseThrow();
-            FollowUp sms = notifier(sink, "mode: sms").unwrap(FollowUp.class).orElseThrow();
+            FollowUp call = notifier(sink, "ring_timeout: 2m").followUp().orElseThrow();
+            FollowUp sms = notifier(sink, "mode: sms").followUp().orElseThrow();
             assertThat(sms.phone()).isPresent().isNotEqualTo(call.phone());
             assertThat(sms.gap()).hasSeconds(15);
             assertThat(call.gap()).hasMinutes(2);
             assertThat(
                             notifier(sink, "mode: sms, min_interval: 0s")
-                                    .unwrap(FollowUp.class)
+                                    .followUp()
                                     .flatMap(FollowUp::phone))
                     .isEmpty();
         }

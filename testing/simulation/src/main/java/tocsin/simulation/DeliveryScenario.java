@@ -140,7 +140,8 @@ final class DeliveryScenario {
     }
 
     private PipelineConfig config(String member) {
-        return routing.config(endpoint -> notification -> receive(member, endpoint, notification));
+        return routing.config(
+                endpoint -> request -> receive(member, endpoint, request.notification()));
     }
 
     private Delivery receive(String member, Endpoint endpoint, Notification notification) {

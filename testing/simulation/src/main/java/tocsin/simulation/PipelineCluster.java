@@ -76,7 +76,10 @@ final class PipelineCluster implements AutoCloseable {
     private static PipelineConfig config(String member, SimReceiver receiver) {
         var pager =
                 new Integration(
-                        "webhook", 0, true, notification -> receiver.receive(member, notification));
+                        "webhook",
+                        0,
+                        true,
+                        request -> receiver.receive(member, request.notification()));
         var root =
                 new RouteSpec(
                         Optional.of("pager"),

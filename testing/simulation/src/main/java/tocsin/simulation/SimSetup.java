@@ -146,7 +146,7 @@ final class SimSetup {
                                 if (troubles.containsKey(member)) {
                                     return troubles.get(member);
                                 }
-                                listener.accept(member, sent);
+                                listener.accept(member, sent.notification());
                                 return new Delivery.Delivered(Map.of(), "ok");
                             };
                     PipelineConfig pipeline = routing.pipeline();

@@ -75,8 +75,8 @@ final class Judge {
             return (member, routing) -> {
                 PipelineConfig config = routing.pipeline();
                 Notifier notifier =
-                        notification -> {
-                            received.add(of(cluster.time.now(), member, notification));
+                        request -> {
+                            received.add(of(cluster.time.now(), member, request.notification()));
                             return new Delivery.Delivered(Map.of(), "ok");
                         };
                 List<Integration> integrations =

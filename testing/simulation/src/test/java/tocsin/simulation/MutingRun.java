@@ -55,7 +55,8 @@ final class MutingRun implements AutoCloseable {
         var integrations = new ArrayList<Integration>();
         for (Integration each : receiver.integrations()) {
             integrations.add(
-                    each.sendingTo(notification -> {
+                    each.sendingTo(request -> {
+                        var notification = request.notification();
                         LogKey key = each.key(notification.groupKey(), receiver.name());
                         sent.computeIfAbsent(key, _ -> new ArrayList<>()).add(notification);
                         return new Delivery.Delivered(Map.of(), "ok");

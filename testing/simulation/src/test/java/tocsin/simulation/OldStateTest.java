@@ -191,7 +191,9 @@ final class OldStateTest {
         cluster.setup.configuration =
                 SimSetup.configuration(ROUTES.formatted(repeatInterval), OWN, RULES);
         List<Integration> integrations =
-                List.of(new Integration("webhook", 0, true, this::receive));
+                List.of(
+                        new Integration(
+                                "webhook", 0, true, request -> receive(request.notification())));
         cluster.setup.notifiers =
                 (_, routing) ->
                         routing.pipeline()

@@ -20,10 +20,8 @@ import tocsin.http.Sink;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.Shift;
 import tocsin.pipeline.Explanation;
-import tocsin.receipt.internal.Replies;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.simulation.PhoneProviders.Accepted;
 import tocsin.twilio.internal.TwilioCallback;
@@ -269,7 +267,7 @@ final class OnCallOnMembersTest {
                             CompletableFuture.completedFuture(member.pipeline())
                                     .thenComposeAsync(
                                             pipeline ->
-                                                    pipeline.unwrap(Replies.class)
+                                                    pipeline.replies()
                                                             .acknowledge(places, key, comment),
                                             member.loop());
                     member.environment().await(result, Duration.ofSeconds(1));
@@ -367,7 +365,7 @@ final class OnCallOnMembersTest {
 
     private static List<Shift> shifts(SimMember member) {
         return member.pipeline()
-                .unwrap(OnCallHost.class)
+                .onCallHost()
                 .rosters()
                 .get("db")
                 .orElseThrow()

@@ -5,7 +5,6 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.SendDetails;
 import tocsin.problem.internal.Absence;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.member.Member;
@@ -92,7 +91,7 @@ final class ProblemSite implements AutoCloseable {
         return new Receiver(
                 receiver.name(),
                 receiver.integrations().stream()
-                        .map(each -> each.sendingTo(this::receive))
+                        .map(each -> each.sendingTo(request -> receive(request.notification())))
                         .toList());
     }
 
@@ -104,13 +103,15 @@ final class ProblemSite implements AutoCloseable {
     private Delivery receive(Notification sent) {
         if (greylisting.contains(sent.receiver())) {
             // One recipient gets the first mail, and the other defers every retry.
-            SendDetails.current().setDeferred(List.of("away@example.org"));
             Delivery earlier =
                     broken.put(
                             sent.receiver(),
                             new Delivery.TryLater(
                                     Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452"));
-            return earlier == null ? new Delivery.Delivered(Map.of(), "ok") : earlier;
+            return earlier == null
+                    ? new Delivery.Delivered(Map.of(), "ok")
+                            .withDeferred(List.of("away@example.org"))
+                    : earlier;
         }
         if (broken.containsKey(sent.receiver())) {
             return broken.get(sent.receiver());

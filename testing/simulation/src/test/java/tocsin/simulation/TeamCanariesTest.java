@@ -102,7 +102,8 @@ final class TeamCanariesTest {
 
     private void start() {
         Notifier notifier =
-                page -> {
+                request -> {
+                    var page = request.notification();
                     page.alerts().stream()
                             .filter(alert -> alert.labels().get("tenant").equals(BANK.name()))
                             .forEach(alert ->

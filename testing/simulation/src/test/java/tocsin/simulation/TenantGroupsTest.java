@@ -46,7 +46,15 @@ final class TenantGroupsTest {
         cluster.setup.legacy = new HashSet<>();
         cluster.setup.configuration =
                 SimSetup.configuration(ROUTES, "scopes: {label: tenant}", "groups: []");
-        var pager = new Receiver("pager", List.of(new Integration("webhook", 0, true, this::page)));
+        var pager =
+                new Receiver(
+                        "pager",
+                        List.of(
+                                new Integration(
+                                        "webhook",
+                                        0,
+                                        true,
+                                        request -> page(request.notification()))));
         cluster.setup.notifiers = (_, routing) -> routing.pipeline().withReceivers(List.of(pager));
     }
 

@@ -14,7 +14,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.ShiftOverride;
@@ -48,11 +48,9 @@ public final class VirtualPipeline {
     /// A captured notification.
     ///
     /// @param integration its type, such as `pagerduty`
-    public record Page(
-            Instant at, String integration, Notification notification, SendDetails details) {
-        /// Captures the request that this thread is making.
-        public Page(Instant at, String integration, Notification notification) {
-            this(at, integration, notification, SendDetails.current());
+    public record Page(Instant at, String integration, SendRequest request) {
+        public Notification notification() {
+            return request.notification();
         }
     }
 
@@ -62,7 +60,9 @@ public final class VirtualPipeline {
     public VirtualPipeline(VirtualLoop loop, PipelineConfig config, Consumer<Page> pages) {
         this(
                 loop,
-                captured(config, (type, about) -> pages.accept(new Page(loop.now(), type, about))));
+                captured(
+                        config,
+                        (type, request) -> pages.accept(new Page(loop.now(), type, request))));
     }
 
     /// Opens a pipeline whose notifiers the caller has already replaced.
@@ -81,7 +81,7 @@ public final class VirtualPipeline {
                         PipelineSettings.defaults(),
                         simulated,
                         new PrometheusRegistry());
-        this.onCallHost = pipeline.unwrap(OnCallHost.class);
+        this.onCallHost = pipeline.onCallHost();
         pipeline.open();
     }
 
@@ -97,7 +97,7 @@ public final class VirtualPipeline {
     }
 
     private static PipelineConfig captured(
-            PipelineConfig config, BiConsumer<String, Notification> pages) {
+            PipelineConfig config, BiConsumer<String, SendRequest> pages) {
         var receivers = new ArrayList<Receiver>();
         for (Receiver receiver : config.receivers()) {
             List<Integration> captured =
@@ -108,9 +108,9 @@ public final class VirtualPipeline {
     }
 
     private static Integration captured(
-            Integration integration, BiConsumer<String, Notification> pages) {
-        return integration.sendingTo(about -> {
-            pages.accept(integration.name(), about);
+            Integration integration, BiConsumer<String, SendRequest> pages) {
+        return integration.sendingTo(request -> {
+            pages.accept(integration.name(), request);
             return new Delivery.Delivered(Map.of(), "");
         });
     }

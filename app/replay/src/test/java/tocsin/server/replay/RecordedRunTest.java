@@ -221,7 +221,8 @@ class RecordedRunTest {
                                                         "webhook",
                                                         0,
                                                         random.nextBoolean(),
-                                                        this::deliver))))
+                                                        request ->
+                                                                deliver(request.notification())))))
                         .toList();
         return new PipelineConfig(
                 parsed.route(),

@@ -9,6 +9,7 @@ import tocsin.layout.internal.Preview;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendRequest;
 import tocsin.outbox.Place;
 import tocsin.server.api.tocsin.OutboxService.Previewed;
 
@@ -45,7 +46,7 @@ final class MessagePreviews {
                 var problems = new LinkedHashSet<String>();
                 Preview message =
                         provider.preview(
-                                notification,
+                                SendRequest.first(notification),
                                 notifier.previewRenderer(notification, problems::add));
                 previews.add(
                         new Previewed(

@@ -18,8 +18,9 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.oncall.internal.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
@@ -27,7 +28,6 @@ import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
-import tocsin.pipeline.internal.IntegrationFollowUp;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Ticket;
 import tocsin.server.api.scopes.TeamRouting;
@@ -160,37 +160,32 @@ public final class PipelineOutboxService implements OutboxService {
             throws InterruptedException {
         Instant now = Instant.now();
         long start = System.nanoTime();
-        var details = new SendDetails();
-        Delivery delivery =
-                details.during(
-                        () -> integration.notifier().send(TestMessage.firing(receiver, now)));
+        Notifier notifier = integration.notifier();
+        Delivery delivery = notifier.send(SendRequest.first(TestMessage.firing(receiver, now)));
         Optional<FollowUp> followUp =
-                IntegrationFollowUp.of(integration)
-                        .filter(found -> !(found instanceof FollowUp.Alarm));
+                integration.followUp().filter(found -> !(found instanceof FollowUp.Alarm));
         if (followUp.isPresent() && delivery instanceof Delivery.Delivered accepted) {
-            delivery = outcome(followUp.get(), details.ticket(), accepted);
+            delivery = outcome(followUp.get(), accepted);
         }
         var took = Duration.ofNanos(System.nanoTime() - start);
-        if (delivery instanceof Delivery.Delivered(Map<String, String> data, String _)
-                && integration.closesIncidents()) {
-            Delivery end = integration.notifier().send(TestMessage.resolved(receiver, now, data));
+        if (delivery instanceof Delivery.Delivered sent && integration.closesIncidents()) {
+            Notification resolved = TestMessage.resolved(receiver, now, sent.receiverData());
+            Delivery end = notifier.send(SendRequest.first(resolved));
             delivery = end instanceof Delivery.Delivered ? delivery : end;
         }
-        if (delivery instanceof Delivery.Delivered(var data, String reply)
-                && !details.templateError().isEmpty()) {
+        if (delivery instanceof Delivery.Delivered sent && !sent.templateError().isEmpty()) {
             delivery =
-                    new Delivery.Delivered(
-                            data, reply + ", but a template failed: " + details.templateError());
+                    sent.withReply(
+                            sent.reply() + ", but a template failed: " + sent.templateError());
         }
         return new Tested(
                 new Place(receiver, integration.name(), integration.index()), delivery, took);
     }
 
     /// Waits for the outcome of a call or an SMS.
-    private static Delivery outcome(
-            FollowUp followUp, Optional<Ticket> ticket, Delivery.Delivered accepted)
+    private static Delivery outcome(FollowUp followUp, Delivery.Delivered accepted)
             throws InterruptedException {
-
+        Optional<Ticket> ticket = accepted.ticket();
         if (ticket.isEmpty()) {
             return accepted;
         }
@@ -201,11 +196,10 @@ public final class PipelineOutboxService implements OutboxService {
                     instanceof FollowUp.Ended(var state, String text)) {
                 return state.failure().isPresent()
                         ? new Delivery.Refused(Delivery.Reason.OTHER, text)
-                        : new Delivery.Delivered(Map.of(), text);
+                        : accepted.withReply(text);
             }
         }
-        return new Delivery.Delivered(
-                Map.of(), accepted.reply() + "; the outcome is not known yet");
+        return accepted.withReply(accepted.reply() + "; the outcome is not known yet");
     }
 
     @Override

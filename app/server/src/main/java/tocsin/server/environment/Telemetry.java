@@ -27,8 +27,10 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendRequest;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.receipt.internal.FollowUp;
 import tocsin.routing.Route;
 import tocsin.server.events.EventRecorder;
 import tocsin.server.events.SilenceChange;
@@ -162,32 +164,14 @@ public final class Telemetry implements AutoCloseable {
 
     private Integration observed(Integration plain, Route root) {
         return plain.with(
-                new ObservedNotifier(
-                        plain.notifier(),
-                        new Notifier() {
-                            @Override
-                            public Delivery send(Notification notification)
-                                    throws InterruptedException {
-                                return Telemetry.this.send(plain, notification, root);
-                            }
-
-                            @Override
-                            public boolean hasTemplatedTarget() {
-                                return plain.notifier().hasTemplatedTarget();
-                            }
-
-                            @Override
-                            public String target(Notification notification) {
-                                return plain.notifier().target(notification);
-                            }
-                        }));
+                new ObservedNotifier(plain.notifier(), request -> send(plain, request, root)));
     }
 
     /// Sends through `observed`, and leaves every other method to the integration's own notifier.
     public record ObservedNotifier(Notifier plain, Notifier observed) implements Notifier {
         @Override
-        public Delivery send(Notification notification) throws InterruptedException {
-            return observed.send(notification);
+        public Delivery send(SendRequest request) throws InterruptedException {
+            return observed.send(request);
         }
 
         @Override
@@ -196,8 +180,8 @@ public final class Telemetry implements AutoCloseable {
         }
 
         @Override
-        public <T> Optional<T> unwrap(Class<T> type) {
-            return plain.unwrap(type);
+        public Optional<FollowUp> followUp() {
+            return plain.followUp();
         }
 
         @Override
@@ -216,15 +200,16 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    private Delivery send(Integration integration, Notification notification, Route root)
+    private Delivery send(Integration integration, SendRequest request, Route root)
             throws InterruptedException {
         Tracing current = tracing;
         Delivery result =
                 current == null
-                        ? integration.notifier().send(notification)
-                        : current.send(integration, notification);
+                        ? integration.notifier().send(request)
+                        : current.send(integration, request);
         if (result instanceof Delivery.Delivered) {
-            recorder.ifPresent(events -> events.delivered(notification, integration, root));
+            recorder.ifPresent(
+                    events -> events.delivered(request.notification(), integration, root));
         }
         return result;
     }

@@ -31,7 +31,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
-import tocsin.notify.internal.SendDetails;
+import tocsin.notify.SendRequest;
 import tocsin.server.tracing.Origins.Origin;
 import tocsin.version.Version;
 
@@ -178,8 +178,8 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Makes one delivery attempt in a client span.
-    public Delivery send(Integration integration, Notification notification)
-            throws InterruptedException {
+    public Delivery send(Integration integration, SendRequest request) throws InterruptedException {
+        Notification notification = request.notification();
         List<Fingerprint> alerts = fingerprints(notification.alerts());
         SpanBuilder builder =
                 groupSpan(
@@ -198,13 +198,13 @@ public final class Tracing implements AutoCloseable {
                         Context.root().with(span),
                         headers,
                         (_, name, value) -> headers.put(name, value));
-        SendDetails.current().setTraceHeaders(headers);
         span.setStatus(StatusCode.ERROR, "aborted");
         try {
-            Delivery result = integration.notifier().send(notification);
+            Delivery result = integration.notifier().send(request.withTraceHeaders(headers));
             switch (result) {
-                case Delivery.Delivered(_, String reply) ->
-                        span.setStatus(StatusCode.OK).setAttribute("alerting.notify.reply", reply);
+                case Delivery.Delivered delivered ->
+                        span.setStatus(StatusCode.OK)
+                                .setAttribute("alerting.notify.reply", delivered.reply());
                 case Delivery.TryLater failure -> span.setStatus(StatusCode.ERROR, failure.cause());
                 case Delivery.Refused failure -> span.setStatus(StatusCode.ERROR, failure.cause());
             }

@@ -21,7 +21,6 @@ import tocsin.oncall.internal.CalendarEvent;
 import tocsin.oncall.internal.CalendarSchema;
 import tocsin.oncall.internal.FetchSchema;
 import tocsin.oncall.internal.HeartbeatSchema;
-import tocsin.oncall.internal.OnCallHost;
 import tocsin.oncall.internal.OverrideSchema;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Shift;
@@ -236,7 +235,7 @@ final class ReleasedOnCallTest {
         try (ResumedMember member = resume("fixture", DOWNTIME)) {
             member.run(Map.of(), 120);
 
-            Rosters rosters = member.pipeline().unwrap(OnCallHost.class).rosters();
+            Rosters rosters = member.pipeline().onCallHost().rosters();
             assertThat(rosters.get("database").orElseThrow().shifts(at(120), at(900)))
                     .containsExactly(
                             new Shift("ben", at(120), at(480), Shift.Source.OVERRIDE),
@@ -301,7 +300,7 @@ final class ReleasedOnCallTest {
         try (ResumedMember member = resume("fixture", DOWNTIME)) {
             var reply =
                     member.pipeline()
-                            .unwrap(Replies.class)
+                            .replies()
                             .acknowledge(Set.of(new Place("cy-call", "twilio", 0)), "ringing", "");
             member.run(Map.of(), 660);
 

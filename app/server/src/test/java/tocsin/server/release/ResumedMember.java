@@ -21,6 +21,7 @@ import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendRequest;
 import tocsin.oncall.internal.Calendars;
 import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Notices;
@@ -136,7 +137,7 @@ final class ResumedMember implements AutoCloseable {
 
     /// No fetch ever finishes, so only the stored calendars have shifts.
     private void startOnCall(Peers peers, OnCallConfig config, ProblemSettings problems) {
-        OnCallHost host = pipeline.unwrap(OnCallHost.class);
+        OnCallHost host = pipeline.onCallHost();
         host.use(config);
         pipeline.use(pipeline.config());
         Notices notices = host.notices(URL);
@@ -301,14 +302,14 @@ final class ResumedMember implements AutoCloseable {
 
     private final class Provider implements Notifier, FollowUp {
         @Override
-        public Delivery send(Notification notification) {
-            notifications.add(notification);
+        public Delivery send(SendRequest request) {
+            notifications.add(request.notification());
             return new Delivery.Delivered(Map.of(), "");
         }
 
         @Override
-        public <T> Optional<T> unwrap(Class<T> type) {
-            return Optional.of(this).filter(type::isInstance).map(type::cast);
+        public Optional<FollowUp> followUp() {
+            return Optional.of(this);
         }
 
         @Override

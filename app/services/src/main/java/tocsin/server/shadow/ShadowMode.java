@@ -14,6 +14,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendRequest;
 import tocsin.oncall.internal.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
@@ -118,9 +119,9 @@ public final class ShadowMode implements AutoCloseable {
                     real.sendingTo(
                             new Notifier() {
                                 @Override
-                                public Delivery send(Notification notification)
+                                public Delivery send(SendRequest request)
                                         throws InterruptedException {
-                                    return record(notification, receiver, isReported);
+                                    return record(request.notification(), receiver, isReported);
                                 }
 
                                 @Override

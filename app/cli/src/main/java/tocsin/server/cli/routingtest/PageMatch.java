@@ -83,7 +83,7 @@ record PageMatch(Instant start, PagingCheck check, Map<String, String> people) {
         List<String> alerts =
                 sent.alerts().stream()
                         .filter(alert -> !alert.isResolved(sent.now()))
-                        .filter(alert -> page.details().urgency(alert).wakes())
+                        .filter(alert -> page.request().urgency(alert).wakes())
                         .map(Alert::labels)
                         .filter(labels -> RoutingTest.contains(labels, check.labels()))
                         .map(labels -> labels.find(Labels.ALERT_NAME).orElseGet(labels::toString))

@@ -3,11 +3,9 @@ package tocsin.server.cli.routingtest;
 import tocsin.labels.Quoting;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Delivery;
-import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.SendDetails;
-import tocsin.pipeline.internal.IntegrationFollowUp;
+import tocsin.notify.SendRequest;
 import tocsin.promql.eval.Result;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
@@ -50,7 +48,7 @@ final class SimulatedNotifier implements Notifier, FollowUp {
             Consumer<VirtualPipeline.Page> delivered) {
         List<FollowUp> reporting =
                 receiver.integrations().stream()
-                        .flatMap(each -> IntegrationFollowUp.of(each).stream())
+                        .flatMap(each -> each.followUp().stream())
                         .filter(each -> !(each instanceof Alarm))
                         .toList();
         this.phone =
@@ -76,12 +74,12 @@ final class SimulatedNotifier implements Notifier, FollowUp {
     }
 
     @Override
-    public Delivery send(Notification notification) {
+    public Delivery send(SendRequest request) {
         Duration time = Duration.between(start, loop.now());
         Optional<Outage> outage =
                 outages.stream().filter(each -> each.period().contains(time)).findFirst();
         if (outage.isEmpty()) {
-            delivered.accept(new VirtualPipeline.Page(loop.now(), "any", notification));
+            delivered.accept(new VirtualPipeline.Page(loop.now(), "any", request));
             return new Delivery.Delivered(Map.of(), "");
         }
         return switch (outage.get().kind()) {
@@ -94,9 +92,9 @@ final class SimulatedNotifier implements Notifier, FollowUp {
     }
 
     private Delivery queue(Duration delay, Receipt.State outcome) {
-        SendDetails.current().setTicket(new Ticket(String.valueOf(queued.size()), ""));
+        var ticket = new Ticket(String.valueOf(queued.size()), "");
         queued.add(new Queued(loop.now().plus(delay), outcome));
-        return new Delivery.Delivered(Map.of(), "");
+        return new Delivery.Delivered(Map.of(), "").withTicket(ticket);
     }
 
     @Override
@@ -123,7 +121,7 @@ final class SimulatedNotifier implements Notifier, FollowUp {
     }
 
     @Override
-    public <T> Optional<T> unwrap(Class<T> type) {
-        return Optional.of(this).filter(type::isInstance).map(type::cast);
+    public Optional<FollowUp> followUp() {
+        return Optional.of(this);
     }
 }

@@ -115,9 +115,9 @@ final class OutboxJson {
 
     private void outcome(Delivery delivery) throws IOException {
         switch (delivery) {
-            case Delivered(var _, String reply) -> {
+            case Delivered delivered -> {
                 json.writeStringField("outcome", "delivered");
-                json.writeStringField("detail", reply);
+                json.writeStringField("detail", delivered.reply());
             }
             case TryLater(_, var reason, String cause, _) -> failed("failed", reason, cause);
             case Refused(var reason, String cause) -> failed("refused", reason, cause);

@@ -92,8 +92,8 @@ public final class PipelinePart {
                                 new AlertPipeline(
                                         parts, settings.pipeline(), first, environment.registry()))
                         .join();
-        onCallHost = pipeline.unwrap(OnCallHost.class);
-        replies = pipeline.unwrap(Replies.class);
+        onCallHost = pipeline.onCallHost();
+        replies = pipeline.replies();
         loop.surely(() -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
         environment.opened("notifications", () -> leave(mesh, environment));
         outputs.attach(loop, pipeline);

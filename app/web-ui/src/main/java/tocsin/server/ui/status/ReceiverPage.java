@@ -152,7 +152,7 @@ public final class ReceiverPage {
     private static TestResult testResult(Tested test) {
         String place = test.place().toString();
         return switch (test.delivery()) {
-            case Delivered(var _, String reply) -> new TestResult(place, "delivered", reply);
+            case Delivered delivered -> new TestResult(place, "delivered", delivered.reply());
             case TryLater(_, _, String cause, _) -> new TestResult(place, "failed", cause);
             case Refused(var _, String cause) -> new TestResult(place, "refused", cause);
         };

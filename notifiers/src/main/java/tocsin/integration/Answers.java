@@ -1,5 +1,7 @@
-package tocsin.http;
+package tocsin.integration;
 
+import tocsin.http.Answer;
+import tocsin.http.RequestFailure;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -7,14 +9,8 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Map;
-
-import javax.net.ssl.SSLException;
 
 /// Maps HTTP responses and errors to delivery results. A 2xx status is a success. Network errors,
 /// 5xx, 408, 425 and 429 are retried. Other statuses are permanent failures.
@@ -71,40 +67,16 @@ public final class Answers {
     }
 
     /// Classifies an I/O error. Its message is included only if it cannot contain the URL.
-    public static Delivery trouble(IOException trouble) {
-        String what = trouble.getClass().getSimpleName();
-        return switch (trouble) {
-            case UnsendableException unsendable ->
-                    new Refused(Reason.OTHER, String.valueOf(unsendable.getMessage()));
-            case LoginPages.LoginRequiredException login ->
-                    new Refused(Reason.AUTH_ERROR, String.valueOf(login.getMessage()));
-            case SocketTimeoutException _ ->
-                    new TryLater(
-                            Duration.ZERO,
-                            Reason.CONTEXT_DEADLINE_EXCEEDED,
-                            trouble instanceof Exchange.ResponseTimeoutException
-                                    ? "timed out waiting for the response"
-                                    : "timed out: " + Failures.describe(trouble),
-                            true);
-            case SayableException redacted -> retry(String.valueOf(redacted.getMessage()));
-            case ConnectException e -> retry(redacted(what, e));
-            case NoRouteToHostException e -> retry(redacted(what, e));
-            case UnknownHostException e -> retry(redacted(what, e));
-            case SSLException e -> retry(redacted(what, e));
-            default ->
-                    new TryLater(
-                            Duration.ZERO,
-                            Reason.OTHER,
-                            "Post \"<redacted>\": " + Failures.describe(trouble),
-                            true);
+    public static Delivery trouble(IOException error) {
+        RequestFailure failure = RequestFailure.of(error);
+        String cause = failure.message();
+        return switch (failure.kind()) {
+            case UNSENDABLE -> new Refused(Reason.OTHER, cause);
+            case LOGIN_REQUIRED -> new Refused(Reason.AUTH_ERROR, cause);
+            case NOT_PROCESSED -> new TryLater(Duration.ZERO, Reason.OTHER, cause);
+            case TIMED_OUT ->
+                    new TryLater(Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, cause, true);
+            case IN_DOUBT -> new TryLater(Duration.ZERO, Reason.OTHER, cause, true);
         };
-    }
-
-    private static String redacted(String what, IOException trouble) {
-        return "Post \"<redacted>\": " + what + ": " + trouble.getMessage();
-    }
-
-    private static Delivery retry(String cause) {
-        return new TryLater(Duration.ZERO, Reason.OTHER, cause);
     }
 }
