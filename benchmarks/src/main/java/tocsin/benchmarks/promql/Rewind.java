@@ -160,7 +160,7 @@ public final class Rewind {
                         + " settle%n",
                 phase,
                 slots.size(),
-                slots.stream().filter(slot -> !slot.how().equals("in_time")).count(),
+                slots.stream().filter(slot -> !slot.outcome().equals("on_time")).count(),
                 slots.stream().mapToDouble(Slot::late).max().orElse(Double.NaN),
                 slots.stream()
                         .mapToDouble(slot -> slot.late() - settleOf(slot))

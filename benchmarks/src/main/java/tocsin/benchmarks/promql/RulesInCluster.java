@@ -121,7 +121,7 @@ public final class RulesInCluster {
         List<Slot> slots = all.stream().filter(each -> each.due().isAfter(since)).toList();
         double[] late = slots.stream().mapToDouble(Slot::late).sorted().toArray();
         Map<String, Integer> by = new TreeMap<>();
-        slots.forEach(slot -> by.merge(slot.member() + " " + slot.how(), 1, Integer::sum));
+        slots.forEach(slot -> by.merge(slot.member() + " " + slot.outcome(), 1, Integer::sum));
         System.out.printf(
                 "%s: %d evaluations, delay ms p50 %.0f p90 %.0f p99 %.0f max %.0f;"
                         + " missed %d; %s%n",

@@ -1,59 +1,52 @@
 package tocsin.server.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonMappingException;
 
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import tocsin.server.responses.ApiJson;
+import tocsin.server.responses.ErrorResponse;
 
 /// Streamed JSON responses and errors of the Tocsin API.
 public final class JsonAnswer {
-    private static final JsonFactory JSON = new JsonFactory();
-
     private JsonAnswer() {}
 
-    /// The content of a response.
-    @FunctionalInterface
-    public interface Part {
-        /// Writes one value.
-        void write(JsonGenerator json) throws IOException;
+    /// A 200 response that must not be cached.
+    public static Response of(Object body) {
+        return of(200, body);
     }
 
-    /// A 200 response that must not be cached.
-    public static Response of(Part part) {
+    /// A response that must not be cached.
+    public static Response of(int status, Object body) {
         StreamingOutput stream =
                 out -> {
-                    try (JsonGenerator json = JSON.createGenerator(out)) {
-                        json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-                        part.write(json);
-                        json.writeRaw('\n');
+                    try {
+                        ApiJson.MAPPER.writeValue(out, body);
+                    } catch (JsonMappingException e) {
+                        // A list that is computed while it is written fails as its resource would.
+                        if (e.getCause() instanceof RuntimeException cause) {
+                            throw cause;
+                        }
+                        throw e;
                     }
+                    out.write('\n');
                 };
-        return Response.ok(stream, MediaType.APPLICATION_JSON_TYPE)
+        return Response.status(status)
+                .type(MediaType.APPLICATION_JSON_TYPE)
+                .entity(stream)
                 .header("Cache-Control", "no-store")
                 .build();
     }
 
     /// An error response with a status and a reason.
     public static WebApplicationException refused(int status, String why) {
-        var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            json.writeStartObject();
-            json.writeStringField("error", why);
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         return new WebApplicationException(
                 Response.status(status)
                         .type(MediaType.APPLICATION_JSON_TYPE)
-                        .entity(text + "\n")
+                        .entity(ApiJson.MAPPER.valueToTree(new ErrorResponse(why)) + "\n")
                         .build());
     }
 }

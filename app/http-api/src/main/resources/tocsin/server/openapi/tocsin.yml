@@ -83,7 +83,7 @@ paths:
     get:
       summary: List heartbeats
       responses:
-        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, state: {type: string, enum: [waiting, ok, missing]}, lastPingAt: {type: string}, dueAt: {type: string}}}}}}}
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, state: {type: string, enum: [waiting, ok, missing]}, lastPingAt: {type: string, format: date-time}, dueAt: {type: string, format: date-time}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/heartbeats/{name}/ping:
     get:
@@ -143,7 +143,7 @@ paths:
       description: "`until` is absent if nothing changes within a year. `next` takes over, and `backup` is whom a step with `next: true` pages."
       parameters: [{name: at, in: query, description: "Default: now", schema: {type: string}}]
       responses:
-        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, until: {type: string}, onCall: {type: array, items: {type: string}}, next: {type: array, items: {type: string}}, backup: {type: array, items: {type: string}}}}}}}}
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {name: {type: string}, until: {type: string, format: date-time}, onCall: {type: array, items: {type: string}}, next: {type: array, items: {type: string}}, backup: {type: array, items: {type: string}}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/shifts:
     get:
@@ -151,7 +151,7 @@ paths:
       description: They are cut off at the ends of the period, which can last a year.
       parameters: [{name: since, in: query, description: "Default: now", schema: {type: string}}, {name: until, in: query, description: "Default: four weeks later", schema: {type: string}}]
       responses:
-        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {person: {type: string}, startsAt: {type: string}, endsAt: {type: string}, source: {type: string}}}}}}}
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {person: {type: string}, startsAt: {type: string, format: date-time}, endsAt: {type: string, format: date-time}, source: {type: string}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/calendar.ics:
     get:
@@ -176,7 +176,7 @@ paths:
     get:
       summary: List current and future overrides
       responses:
-        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {id: {type: string}, add: {type: string}, remove: {type: string}, startsAt: {type: string}, endsAt: {type: string}, comment: {type: string}, createdBy: {type: string}}}}}}}
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {id: {type: string}, add: {type: string}, remove: {type: string}, startsAt: {type: string, format: date-time}, endsAt: {type: string, format: date-time}, comment: {type: string}, createdBy: {type: string}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/overrides/{id}:
     delete:
@@ -514,21 +514,6 @@ paths:
             application/json:
               schema: {type: object, required: [groups], properties: {groups: {type: array, items: {$ref: "#/components/schemas/GroupEvaluations"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
-  /api/tocsin/v1/rules/ledger:
-    get:
-      summary: Deprecated path of rules/evaluations
-      deprecated: true
-      parameters:
-        - {name: group, in: query, description: A group name, schema: {type: string}}
-        - {name: file, in: query, description: A rule file, schema: {type: string}}
-        - {name: rule, in: query, description: A rule name, schema: {type: string}}
-      responses:
-        "200":
-          description: OK
-          content:
-            application/json:
-              schema: {type: object, required: [groups], properties: {groups: {type: array, items: {$ref: "#/components/schemas/GroupEvaluations"}}}}
-        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/rules/report:
     get:
       summary: List rules that need attention
@@ -772,7 +757,7 @@ components:
         id: {type: string, description: Only of a problem that can be retired}
         kind: {type: string}
         subject: {type: object, additionalProperties: {type: string}}
-        since: {type: string}
+        since: {type: string, format: date-time}
         team: {type: string}
         state: {type: string, enum: [quiet, pending, firing]}
         summary: {type: string}
@@ -900,25 +885,23 @@ components:
         maps: {type: array, items: {$ref: "#/components/schemas/ReplicatedMap"}}
     ReplicatedMap:
       type: object
-      required: [name, entries, digest, durable, error, trouble, peers]
+      required: [name, entries, digest, durable, error, peers]
       properties:
         name: {type: string}
         entries: {type: integer}
         digest: {type: string}
         durable: {type: boolean}
         error: {type: string}
-        trouble: {type: string, description: Use error, deprecated: true}
         peers:
           type: array
           items:
             type: object
-            required: [name, lagSeconds, waiting, inSync, inStep]
+            required: [name, lagSeconds, waiting, inSync]
             properties:
               name: {type: string}
               lagSeconds: {type: number}
               waiting: {type: integer}
               inSync: {type: boolean}
-              inStep: {type: boolean, description: Use inSync, deprecated: true}
     Explanation:
       type: object
       required: [fingerprint, state, history]
@@ -1102,21 +1085,19 @@ components:
           type: array
           items:
             type: object
-            required: [integration, why]
+            required: [integration, reason]
             properties:
               code: {$ref: "#/components/schemas/ReasonCode"}
               integration: {type: string}
               reason: {type: string}
               lastNotification: {$ref: "#/components/schemas/LastNotification"}
-              why: {type: string, description: Use reason, deprecated: true}
-              lastTold: {$ref: "#/components/schemas/LastNotification", description: Use lastNotification, deprecated: true}
     LastNotification:
       type: object
       required: [at, member, asFiring, asResolved]
       properties: {at: {type: string, format: date-time}, member: {type: string}, host: {type: string}, asFiring: {type: boolean}, asResolved: {type: boolean}}
     Event:
       type: object
-      required: [at, event, alerts]
+      required: [at, type, alerts]
       properties:
         code: {$ref: "#/components/schemas/ReasonCode"}
         type: {type: string}
@@ -1126,7 +1107,6 @@ components:
         instance: {type: string}
         summary: {type: string}
         at: {type: string, format: date-time}
-        event: {type: string, description: Use type, deprecated: true}
         alerts: {type: array, items: {type: string}, description: Fingerprints}
         labels: {$ref: "#/components/schemas/Labels"}
         groupKey: {type: string}
@@ -1151,10 +1131,9 @@ components:
         cause: {type: string}
     OutboxCount:
       type: object
-      required: [entries, letters]
+      required: [entries]
       properties:
         entries: {type: integer}
-        letters: {type: integer, description: Use entries, deprecated: true}
     IntegrationHealth:
       type: object
       required: [receiver, integration, index, sendResolved, attempts, failuresInARow, lastLatencySeconds, queued, pending, dead, oldestSeconds, degradations]
@@ -1219,13 +1198,12 @@ components:
         externalURL: {type: string}
     GroupEvaluations:
       type: object
-      required: [name, file, interval, slots, rules]
+      required: [name, file, interval, iterations, rules]
       properties:
         iterations: {type: array, items: {$ref: "#/components/schemas/Iteration"}}
         name: {type: string}
         file: {type: string}
         interval: {type: number}
-        slots: {type: array, items: {$ref: "#/components/schemas/Iteration"}, description: Use iterations, deprecated: true}
         rules:
           type: array
           items:
@@ -1250,12 +1228,11 @@ components:
         since: {type: string, format: date-time, description: "When the alert left the rule's result, or when the backlog was evaluated"}
     Iteration:
       type: object
-      required: [due, member, how, lateness, took, failedRules]
+      required: [due, member, outcome, lateness, took, failedRules]
       properties:
         due: {type: string, format: date-time}
         member: {type: string}
         outcome: {type: string, enum: [on_time, caught_up, too_slow, skipped]}
-        how: {type: string, description: Use outcome, deprecated: true}
         lateness: {type: number, description: Seconds}
         took: {type: number, description: Seconds}
         failedRules: {type: integer}
@@ -1300,7 +1277,7 @@ components:
         after: {$ref: "#/components/schemas/ReplayRun"}
     ReplayRun:
       type: object
-      required: [rules, tookSeconds, fired, notifications, notificationsAtNight, firedByAlertAndDay, notificationsByReceiverAndDay, episodes, moreEpisodes, notices, moreNotices, failing]
+      required: [rules, tookSeconds, fired, notifications, notificationsAtNight, firedByAlertAndDay, notificationsByReceiverAndDay, episodes, moreEpisodes, notificationList, moreNotifications, failing]
       properties:
         notificationList: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}}
         moreNotifications: {type: integer}
@@ -1325,8 +1302,6 @@ components:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
         moreEpisodes: {type: integer}
-        notices: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}, description: Use notificationList, deprecated: true}
-        moreNotices: {type: integer, description: Use moreNotifications, deprecated: true}
         failing: {type: object, additionalProperties: {type: string}}
     ReplayedNotification:
       type: object

@@ -181,7 +181,8 @@ class ReplayRunTest {
                 .contains("before: 3 rules, 2 alerts fired, 2 firing and 2 resolved")
                 .contains("after : 3 rules, 0 alerts fired, 0 firing and 0 resolved")
                 .containsPattern("~ pager  2026-01-05 +1\\+1 +-");
-        assertThat(ReplayJson.of(report)).contains("\"2026-01-06\" : 1");
+        assertThat(report.before().orElseThrow().fired().values())
+                .anyMatch(days -> days.getOrDefault(LocalDate.of(2026, 1, 6), 0) == 1);
         assertThat(ReplayHtml.of(report))
                 .contains("class=\"lane before\"")
                 .contains("<tr class=changed><td>HighLoad<td>2026-01-05<td class=n>1<td class=n>–")

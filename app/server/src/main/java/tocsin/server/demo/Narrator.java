@@ -2,6 +2,9 @@ package tocsin.server.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import tocsin.server.responses.ApiJson;
+import tocsin.server.responses.InboxResponse;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +15,7 @@ import java.util.Set;
 final class Narrator {
     private final DemoClient client;
     private final Map<String, String> states = new HashMap<>();
-    private Set<JsonNode> reported = Set.of();
+    private Set<InboxResponse> reported = Set.of();
 
     Narrator(DemoClient client) {
         this.client = client;
@@ -25,15 +28,15 @@ final class Narrator {
                 reportState(rule.path("name").asText(), rule.path("state").asText());
             }
         }
-        List<JsonNode> inbox = client.get("/api/tocsin/v1/inbox").valueStream().toList();
-        for (JsonNode each : inbox.reversed()) {
+        List<InboxResponse> inbox =
+                List.of(
+                        ApiJson.MAPPER.treeToValue(
+                                client.get("/api/tocsin/v1/inbox"), InboxResponse[].class));
+        for (InboxResponse each : inbox.reversed()) {
             if (!reported.contains(each)) {
                 client.print(
                         "notified %s: %s is %s"
-                                .formatted(
-                                        each.path("receiver").asText(),
-                                        each.path("title").asText(),
-                                        each.path("status").asText()));
+                                .formatted(each.receiver(), each.title(), each.status()));
             }
         }
         reported = Set.copyOf(inbox);

@@ -138,9 +138,7 @@ final class RecoveryFixtureGenerator {
         await(
                 count + " deliveries of " + alert,
                 () ->
-                        member.get(history(alert) + "&event=delivered")
-                                        .split("\"event\"", -1)
-                                        .length
+                        member.get(history(alert) + "&event=delivered").split("\"type\"", -1).length
                                 > count);
     }
 

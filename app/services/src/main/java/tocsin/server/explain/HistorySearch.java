@@ -76,7 +76,9 @@ public final class HistorySearch {
     }
 
     private static Event.Kind kind(String name) {
-        return Event.Kind.named(name)
+        return Stream.of(Event.Kind.values())
+                .filter(kind -> kind.type().equals(name))
+                .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "expected one of %s, got \"%s\""

@@ -181,7 +181,7 @@ final class AddedFeatures {
     }
 
     private static int deliveries(Member member) {
-        return get(member, "/api/tocsin/v1/history?event=delivered").findValues("event").size();
+        return get(member, "/api/tocsin/v1/history?event=delivered").findValues("type").size();
     }
 
     private static List<String> metrics(Member member) {

@@ -15,8 +15,10 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.AckResponse;
 
 import java.util.List;
 import java.util.Map;
@@ -133,21 +135,15 @@ public final class AckCommands {
             return;
         }
         var table = new Table("Fingerprint", "By", "Since", "Until", "Comment", "Labels");
-        for (JsonNode ack : acks) {
-            table.line(
-                    ack.path("fingerprint").asText(),
-                    ack.path("createdBy").asText(),
-                    ack.path("createdAt").asText(),
-                    ack.path("endsAt").asText(),
-                    ack.path("comment").asText(),
-                    labels(ack.path("labels")));
+        for (AckResponse ack : TocsinApi.readAll(acks, AckResponse.class)) {
+            table.values(
+                    ack.fingerprint(),
+                    ack.createdBy(),
+                    ack.createdAt(),
+                    ack.endsAt(),
+                    ack.comment(),
+                    new TreeMap<>(ack.labels()));
         }
         table.print(globals.streams().out());
-    }
-
-    private static String labels(JsonNode labels) {
-        var sorted = new TreeMap<String, String>();
-        labels.properties().forEach(each -> sorted.put(each.getKey(), each.getValue().asText()));
-        return sorted.toString();
     }
 }

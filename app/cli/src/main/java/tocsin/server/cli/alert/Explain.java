@@ -15,10 +15,14 @@ import picocli.CommandLine.Spec;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.TerminalStream;
+import tocsin.server.responses.ErrorResponse;
+import tocsin.server.responses.ExplainResponse;
 
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,42 +82,50 @@ public final class Explain implements Callable<Integer> {
         var query = new ArrayList<>(AlertSelection.parameters(alerts, globals));
         at.ifPresent(time -> query.add(out.parameter("at", time)));
         receiver.ifPresent(name -> query.add(Map.entry("receiver", name)));
-        JsonNode report = globals.own().search("/explain" + QueryString.of(query));
-        if (report.has("error")) {
-            return nothingFound(report, out);
+        JsonNode response = globals.own().search("/explain" + QueryString.of(query));
+        String error = TocsinApi.read(response, ErrorResponse.class).error();
+        if (!error.isEmpty()) {
+            return nothingFound(error, out);
         }
-        List<JsonNode> found =
-                report.has("alerts") ? Output.list(report.path("alerts")) : List.of(report);
+        ExplainResponse report = TocsinApi.read(response, ExplainResponse.class);
+        ExplainResponse.Alert single = TocsinApi.read(response, ExplainResponse.Alert.class);
+        boolean isSingle = !single.fingerprint().isEmpty();
         if (globals.wantsJson()) {
-            globals.format().json(asArray(report, found));
+            globals.format()
+                    .json(
+                            asArray(
+                                    response,
+                                    isSingle
+                                            ? List.of(response)
+                                            : Output.list(response.path("alerts"))));
             return 0;
         }
         boolean wantsEvents =
                 spec != null && spec.commandLine().getParseResult().hasMatchedOption("--events");
         new ExplainText(report, out, full, events, full || wantsEvents)
-                .lines(found)
+                .lines(isSingle ? List.of(single) : report.alerts())
                 .forEach(line -> globals.streams().out().print(line + "\n"));
         return 0;
     }
 
     /// That nothing matches is an answer too. Scripts still get a failure, and nothing on standard
     /// output.
-    private int nothingFound(JsonNode report, ReportPrinter out) {
+    private int nothingFound(String error, ReportPrinter out) {
         if (globals.wantsJson()) {
-            throw new CommandException(report.path("error").asText());
+            throw new CommandException(error);
         }
-        globals.streams()
-                .err()
-                .print(TerminalStream.oneLine(out.local(report.path("error").asText())) + "\n");
+        globals.streams().err().print(TerminalStream.oneLine(out.local(error)) + "\n");
         return 1;
     }
 
     /// One element for each alert, with the rules and warnings. Without alerts, the report itself.
+    /// It works on the tree, to keep the fields of later releases.
     private static JsonNode asArray(JsonNode report, List<JsonNode> found) {
         ArrayNode array = Json.MAPPER.createArrayNode();
         for (JsonNode alert : found) {
             ObjectNode element = alert.deepCopy();
-            Stream.of("at", "rules", "complete", "warnings", "notes")
+            Stream.of(ExplainResponse.Context.class.getRecordComponents())
+                    .map(RecordComponent::getName)
                     .filter(report::has)
                     .forEach(field -> element.set(field, report.get(field)));
             array.add(element);

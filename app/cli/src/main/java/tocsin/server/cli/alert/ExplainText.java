@@ -1,15 +1,20 @@
 package tocsin.server.cli.alert;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
 import tocsin.server.cli.output.TerminalStream;
+import tocsin.server.responses.ExplainResponse;
+import tocsin.server.responses.ExplainResponse.Alert;
+import tocsin.server.responses.ExplainResponse.Finding;
+import tocsin.server.responses.ExplainResponse.FoldedEvent;
+import tocsin.server.responses.ExplainResponse.Route;
+import tocsin.server.responses.ExplainResponse.Rule;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +24,7 @@ import java.util.stream.Stream;
 /// @param full whether to show every alert with its whole path
 /// @param wantsEvents whether the events were asked for, so that they need not fit
 record ExplainText(
-        JsonNode report, ReportPrinter out, boolean full, int events, boolean wantsEvents) {
+        ExplainResponse report, ReportPrinter out, boolean full, int events, boolean wantsEvents) {
     private static final int COLUMNS = 80;
 
     /// Leaves room for the closing lines on a screen of 40.
@@ -28,17 +33,17 @@ record ExplainText(
     private static final int MAX_LISTED = 3;
     private static final int MAX_CHARS = 5 * COLUMNS;
 
-    List<String> lines(List<JsonNode> alerts) {
+    List<String> lines(List<Alert> alerts) {
         var lines = new ArrayList<>(List.of(line(verdict())));
         List<String> remarks = remarks();
         lines.addAll(
                 remarks.subList(0, full ? remarks.size() : Math.min(MAX_LISTED, remarks.size())));
         boolean isCut = lines.size() <= remarks.size();
-        for (JsonNode rule : report.path("rules")) {
+        for (Rule rule : report.context().rules()) {
             isCut |= !add(lines, rule(rule), alerts.isEmpty() ? ROWS : ROWS / 2);
         }
-        List<List<JsonNode>> stories = stories(alerts);
-        for (List<JsonNode> story : stories) {
+        List<List<Alert>> stories = stories(alerts);
+        for (List<Alert> story : stories) {
             isCut |= !add(lines, story(story, stories.size() > 1), ROWS);
             if (wantsEvents || stories.size() == 1) {
                 addTimeline(lines, story.getFirst());
@@ -52,18 +57,14 @@ record ExplainText(
                                     ? "Not everything fits; --full shows the rest"
                                     : "--full shows the whole path"));
         }
-        if (report.path("more").asBoolean()) {
+        if (report.more()) {
             lines.add("More alerts or rules match; add matchers to see them");
         }
         return lines;
     }
 
     private String verdict() {
-        return text(report, "verdict");
-    }
-
-    private static String text(JsonNode node, String field) {
-        return node.path(field).asText();
+        return report.verdict();
     }
 
     private boolean isInVerdict(String sentence) {
@@ -103,100 +104,86 @@ record ExplainText(
 
     private List<String> remarks() {
         return Stream.concat(
-                        report.path("warnings")
-                                .valueStream()
-                                .map(each -> "Incomplete: " + each.asText()),
-                        report.path("notes")
-                                .valueStream()
-                                .map(each -> text(each, "text"))
+                        report.context().warnings().stream().map(each -> "Incomplete: " + each),
+                        report.context().notes().stream()
+                                .map(each -> each.text())
                                 .filter(note -> !isInVerdict(note))
                                 .map(note -> "Note: " + note))
                 .map(this::line)
                 .toList();
     }
 
-    /// Releases before 0.6.0 name no stories.
-    private List<List<JsonNode>> stories(List<JsonNode> alerts) {
-        if (full || !report.has("stories")) {
+    /// The response for one fingerprint names no stories.
+    private List<List<Alert>> stories(List<Alert> alerts) {
+        if (full || report.stories().isEmpty()) {
             return alerts.stream().map(List::of).toList();
         }
-        return report.path("stories")
-                .valueStream()
+        return report.stories().stream()
                 .map(story ->
-                        story.path("alerts")
-                                .valueStream()
+                        story.alerts().stream()
                                 .flatMap(id ->
                                         alerts.stream()
-                                                .filter(each ->
-                                                        each.path("fingerprint").equals(id)))
+                                                .filter(each -> each.fingerprint().equals(id)))
                                 .toList())
                 .toList();
     }
 
-    private List<String> rule(JsonNode rule) {
+    private List<String> rule(Rule rule) {
         var lines = new ArrayList<>(List.of(""));
-        if (text(rule, "group").isEmpty()) {
-            lines.add(
-                    line(
-                            "Rule %s (in %s, not loaded)"
-                                    .formatted(text(rule, "name"), text(rule, "file"))));
+        if (rule.group().isEmpty()) {
+            lines.add(line("Rule %s (in %s, not loaded)".formatted(rule.name(), rule.file())));
         } else {
             lines.add(
                     line(
                             "Rule %s (group %s in %s%s)"
                                     .formatted(
-                                            text(rule, "name"),
-                                            text(rule, "group"),
-                                            text(rule, "file"),
-                                            rule.has("owner")
-                                                    ? ", evaluated on " + text(rule, "owner")
+                                            rule.name(),
+                                            rule.group(),
+                                            rule.file(),
+                                            !rule.owner().isEmpty()
+                                                    ? ", evaluated on " + rule.owner()
                                                     : "")));
-            lines.add(line("  " + text(rule, "expression")));
+            lines.add(line("  " + rule.expression()));
         }
-        if (!isInVerdict(text(rule, "verdict"))) {
-            lines.add(line("  " + text(rule, "verdict")));
+        if (!isInVerdict(rule.verdict())) {
+            lines.add(line("  " + rule.verdict()));
         }
-        lines.addAll(path(rule));
+        lines.addAll(path(rule.path()));
         return lines;
     }
 
-    private List<String> path(JsonNode part) {
-        return part.path("path")
-                .valueStream()
-                .filter(each ->
-                        full
-                                || (each.path("notable").asBoolean(true)
-                                        && !isInVerdict(text(each, "text"))))
-                .map(each -> line("  %-10s  %s".formatted(text(each, "title"), text(each, "text"))))
+    private List<String> path(List<Finding> path) {
+        return path.stream()
+                .filter(each -> full || (each.notable() && !isInVerdict(each.text())))
+                .map(each -> line("  %-10s  %s".formatted(each.title(), each.text())))
                 .toList();
     }
 
-    private List<String> story(List<JsonNode> story, boolean hasOthers) {
-        JsonNode alert = story.getFirst();
-        String state = text(alert, "state");
+    private List<String> story(List<Alert> story, boolean hasOthers) {
+        Alert alert = story.getFirst();
+        String state = alert.state();
         String since =
-                alert.has("startsAt")
-                        ? " since " + text(alert, state.equals("firing") ? "startsAt" : "endsAt")
-                        : "";
+                (state.equals("firing") ? alert.startsAt() : alert.endsAt())
+                        .map(at -> " since " + at)
+                        .orElse("");
         var lines = new ArrayList<>(List.of(""));
         lines.add(
                 line(
                         "Alert %s: %s%s"
                                 .formatted(
-                                        text(alert, "name"),
+                                        alert.name(),
                                         state.equals("forgotten") ? "ended" : state,
                                         since)));
-        lines.add(cut("  " + Output.labels(alert.path("labels"))));
+        lines.add(cut("  " + Output.labels(alert.labels())));
         if (story.size() > 1) {
             lines.add(cut("  The same for %d more: %s".formatted(story.size() - 1, others(story))));
         }
-        if ((hasOthers || story.size() == 1) && !text(alert, "verdict").equals(verdict())) {
-            lines.add(line("  " + text(alert, "verdict")));
+        if ((hasOthers || story.size() == 1) && !alert.verdict().equals(verdict())) {
+            lines.add(line("  " + alert.verdict()));
         }
-        lines.addAll(path(alert));
+        lines.addAll(path(alert.path()));
         if (full || !hasOthers) {
-            alert.path("routes")
-                    .valueStream()
+            alert.routes().orElse(List.of()).stream()
                     .flatMap(this::integrations)
                     .distinct()
                     .map(each -> line("  " + each))
@@ -206,34 +193,33 @@ record ExplainText(
     }
 
     /// The labels in which the next few alerts differ from the first.
-    private static String others(List<JsonNode> story) {
-        JsonNode first = story.getFirst().path("labels");
+    private static String others(List<Alert> story) {
+        Map<String, String> first = story.getFirst().labels();
         return story.stream()
                 .skip(1)
                 .limit(MAX_LISTED)
                 .map(alert -> {
-                    ObjectNode labels = alert.path("labels").deepCopy();
-                    labels.properties()
+                    var labels = new HashMap<>(alert.labels());
+                    labels.entrySet()
                             .removeIf(each -> each.getValue().equals(first.get(each.getKey())));
-                    return Output.labels(labels.isEmpty() ? alert.path("labels") : labels).strip();
+                    return Output.labels(labels.isEmpty() ? alert.labels() : labels).strip();
                 })
                 .collect(Collectors.joining(", ", "", story.size() - 1 > MAX_LISTED ? ", …" : ""));
     }
 
-    private Stream<String> integrations(JsonNode route) {
-        return route.path("integrations").isEmpty()
-                ? Stream.of(text(route, "receiver") + ": no integrations")
-                : route.path("integrations")
-                        .valueStream()
-                        .map(each -> text(each, "integration") + ": " + text(each, "reason"));
+    private Stream<String> integrations(Route route) {
+        return route.integrations().isEmpty()
+                ? Stream.of(route.receiver() + ": no integrations")
+                : route.integrations().stream()
+                        .map(each -> each.integration() + ": " + each.reason());
     }
 
-    private void addTimeline(List<String> lines, JsonNode alert) {
-        List<JsonNode> all = Output.list(alert.path("timeline"));
+    private void addTimeline(List<String> lines, Alert alert) {
+        List<FoldedEvent> all = alert.timeline();
         for (int count = Math.min(events, all.size()); count > 0; count--) {
             List<String> table = table(all.subList(all.size() - count, all.size()));
-            if (count < all.size() || alert.path("truncated").asBoolean()) {
-                table.add("For older events, run: tocsin history " + text(alert, "fingerprint"));
+            if (count < all.size() || alert.truncated()) {
+                table.add("For older events, run: tocsin history " + alert.fingerprint());
             }
             if (wantsEvents || rows(lines) + rows(table) <= ROWS) {
                 lines.addAll(table);
@@ -242,20 +228,18 @@ record ExplainText(
         }
     }
 
-    private List<String> table(List<JsonNode> timeline) {
+    private List<String> table(List<FoldedEvent> timeline) {
         var table = new Table("At", "Event", "Receiver", "Member", "Detail");
-        for (JsonNode event : timeline) {
-            int count = event.path("count").asInt();
+        for (FoldedEvent event : timeline) {
+            int count = event.count();
             String repeats =
-                    count > 1
-                            ? " (%d times, last at %s)".formatted(count, text(event, "lastAt"))
-                            : "";
+                    count > 1 ? " (%d times, last at %s)".formatted(count, event.lastAt()) : "";
             table.line(
-                    out.date(event),
-                    text(event, event.has("title") ? "title" : "type"),
-                    text(event, "receiver"),
-                    text(event, "host"),
-                    out.local(text(event, "summary") + repeats));
+                    out.date(event.at()),
+                    event.title(),
+                    event.receiver(),
+                    event.host(),
+                    out.local(event.summary() + repeats));
         }
         var lines = new ArrayList<>(List.of(""));
         table.rows().forEach(row -> lines.add(cut(row.stripTrailing())));

@@ -9,8 +9,11 @@ import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.EventPageResponse;
+import tocsin.server.responses.EventResponse;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -76,11 +79,12 @@ public final class HistoryCommand implements Callable<Integer> {
         long wanted = limit == 0 ? Long.MAX_VALUE : limit;
         String next = cursor.orElse("");
         do {
-            JsonNode page = fetch(out, next, Math.min(PAGE, wanted - printed));
-            page.path("warnings")
-                    .forEach(warning -> notes.add("Incomplete: " + out.local(warning.asText())));
+            JsonNode response = fetch(out, next, Math.min(PAGE, wanted - printed));
+            EventPageResponse page = TocsinApi.read(response, EventPageResponse.class);
+            page.warnings().forEach(warning -> notes.add("Incomplete: " + out.local(warning)));
             if (globals.wantsJson()) {
-                page.path("events")
+                // From the tree, to keep the fields of later releases.
+                response.path("events")
                         .forEach(event ->
                                 globals.streams()
                                         .out()
@@ -88,9 +92,9 @@ public final class HistoryCommand implements Callable<Integer> {
                                                 (printed++ == 0 ? "[\n" : ",\n")
                                                         + Json.text(event)));
             } else {
-                printTable(page.path("events"), out);
+                printTable(page.events(), out);
             }
-            next = page.path("next").asText();
+            next = page.next();
         } while (!next.isEmpty() && printed < wanted);
         if (globals.wantsJson()) {
             globals.streams().out().print(printed == 0 ? "[]\n" : "\n]\n");
@@ -114,21 +118,20 @@ public final class HistoryCommand implements Callable<Integer> {
         return globals.own().get("/history/events" + QueryString.of(query));
     }
 
-    private void printTable(JsonNode events, ReportPrinter out) {
+    private void printTable(Iterable<EventResponse> events, ReportPrinter out) {
         var table = new Table("At", "Event", "Alert", "Receiver", "Member", "Detail");
-        for (JsonNode event : events) {
-            int others = event.path("alerts").size() - 1;
+        for (EventResponse event : events) {
+            int others = event.alerts().size() - 1;
             String alert =
-                    (event.path("alertName").asText() + " " + event.path("instance").asText())
-                                    .strip()
+                    (event.alertName() + " " + event.instance()).strip()
                             + (others > 0 ? " and " + others + " more" : "");
             table.line(
-                    out.date(event),
-                    event.path("type").asText(),
+                    out.date(event.at()),
+                    event.type(),
                     alert,
-                    event.path("receiver").asText(),
-                    event.path("host").asText(),
-                    out.local(event.path("summary").asText()));
+                    event.receiver(),
+                    event.host(),
+                    out.local(event.summary()));
             printed++;
         }
         table.print(globals.streams().out());

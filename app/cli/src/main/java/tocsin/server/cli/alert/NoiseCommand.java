@@ -9,8 +9,11 @@ import tocsin.duration.DurationText;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
+import tocsin.server.explain.NoiseReport.Count;
+import tocsin.server.responses.NoiseResponse;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,21 +71,22 @@ public final class NoiseCommand implements Callable<Integer> {
                         List.of(Map.entry("night", night), Map.entry("timeZone", out.zone())));
         since.ifPresent(time -> query.add(out.parameter("since", time)));
         until.ifPresent(time -> query.add(out.parameter("until", time)));
-        JsonNode report = globals.own().get("/noise" + QueryString.of(query));
+        JsonNode response = globals.own().get("/noise" + QueryString.of(query));
         if (globals.wantsJson()) {
-            globals.format().json(report);
+            globals.format().json(response);
             return 0;
         }
-        out.line(report.path("summary").asText());
-        out.warnings(report);
+        NoiseResponse report = TocsinApi.read(response, NoiseResponse.class);
+        out.line(report.summary());
+        report.warnings().forEach(warning -> out.line("Incomplete: " + warning));
         out.line(
                 "Median time to acknowledge: %s, to resolve: %s"
                         .formatted(
-                                median(report, "timeToAcknowledge"),
-                                median(report, "timeToResolve")));
+                                median(report.timeToAcknowledge()),
+                                median(report.timeToResolve())));
         print(
                 out,
-                report.path("rules"),
+                report.rules(),
                 new Table(
                         "Rule",
                         "Notifications",
@@ -92,22 +96,21 @@ public final class NoiseCommand implements Callable<Integer> {
                         "To acknowledge",
                         "To resolve"),
                 (table, rule) ->
-                        table.line(
-                                text(rule, "name"),
-                                text(rule, "notifications"),
-                                text(rule, "atNight"),
-                                text(rule, "fired"),
-                                text(rule, "flaps"),
-                                median(rule, "timeToAcknowledge"),
-                                median(rule, "timeToResolve")));
-        printCounts(out, report.path("receivers"), "Receiver");
-        printCounts(out, report.path("people"), "Person");
+                        table.values(
+                                rule.name(),
+                                rule.notifications(),
+                                rule.atNight(),
+                                rule.fired(),
+                                rule.flaps(),
+                                median(rule.timeToAcknowledge()),
+                                median(rule.timeToResolve())));
+        printCounts(out, report.receivers(), "Receiver");
+        printCounts(out, report.people(), "Person");
         print(
                 out,
-                report.path("flapping"),
+                report.flapping(),
                 new Table("Flaps", "Flapping alert"),
-                (table, alert) ->
-                        table.line(text(alert, "flaps"), Output.labels(alert.path("labels"))));
+                (table, alert) -> table.values(alert.flaps(), Output.labels(alert.labels())));
         String withoutCredentials =
                 globals.address()
                         .orElseThrow()
@@ -115,30 +118,25 @@ public final class NoiseCommand implements Callable<Integer> {
                         .replaceFirst("/*([?#].*)?$", "");
         print(
                 out,
-                report.path("rules"),
+                report.rules(),
                 new Table("Rule", "Replay a change"),
-                (table, rule) ->
-                        table.line(text(rule, "name"), withoutCredentials + text(rule, "replay")));
+                (table, rule) -> table.values(rule.name(), withoutCredentials + rule.replay()));
         return 0;
     }
 
-    private void printCounts(ReportPrinter out, JsonNode rows, String heading) {
+    private void printCounts(ReportPrinter out, List<Count> rows, String heading) {
         print(
                 out,
                 rows,
                 new Table(heading, "Notifications", "At night"),
-                (table, each) ->
-                        table.line(
-                                text(each, "name"),
-                                text(each, "notifications"),
-                                text(each, "atNight")));
+                (table, each) -> table.values(each.name(), each.notifications(), each.atNight()));
     }
 
-    private void print(
-            ReportPrinter out, JsonNode rows, Table table, BiConsumer<Table, JsonNode> addRow) {
+    private <T> void print(
+            ReportPrinter out, List<T> rows, Table table, BiConsumer<Table, T> addRow) {
         int shown = limit == 0 ? rows.size() : Math.min(limit, rows.size());
         if (shown > 0) {
-            Output.list(rows).subList(0, shown).forEach(row -> addRow.accept(table, row));
+            rows.subList(0, shown).forEach(row -> addRow.accept(table, row));
             out.table(table);
         }
         if (shown < rows.size()) {
@@ -146,14 +144,8 @@ public final class NoiseCommand implements Callable<Integer> {
         }
     }
 
-    private static String text(JsonNode row, String field) {
-        return row.path(field).asText();
-    }
-
-    private static String median(JsonNode row, String field) {
-        return row.has(field)
-                ? DurationText.format(
-                        Duration.ofSeconds(row.path(field).path("medianSeconds").asLong()))
-                : "-";
+    private static String median(Optional<NoiseResponse.Timing> timing) {
+        return timing.map(each -> DurationText.format(Duration.ofSeconds(each.medianSeconds())))
+                .orElse("-");
     }
 }

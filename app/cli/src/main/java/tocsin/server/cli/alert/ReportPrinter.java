@@ -1,10 +1,7 @@
 package tocsin.server.cli.alert;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
 import tocsin.server.cli.output.TerminalStream;
@@ -73,19 +70,12 @@ final class ReportPrinter {
     }
 
     /// The time of an event, as `--date.format` asks.
-    String date(JsonNode event) {
-        String at =
-                DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                        Instant.parse(event.path("at").asText()).atZone(now.getZone()));
-        return output.date(Json.MAPPER.createObjectNode().put("at", at), "at");
+    String date(Instant at) {
+        return output.date(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(at.atZone(now.getZone())));
     }
 
     void line(String text) {
         out.print(TerminalStream.oneLine(local(text)) + "\n");
-    }
-
-    void warnings(JsonNode response) {
-        response.path("warnings").forEach(warning -> line("Incomplete: " + warning.asText()));
     }
 
     void table(Table table) {

@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.output.Output;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.ClusterResponse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,53 +25,53 @@ public final class ClusterMembers implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode cluster = globals.own().get("/cluster");
+        JsonNode response = globals.own().get("/cluster");
         if (globals.wantsJson()) {
-            globals.format().json(cluster);
+            globals.format().json(response);
             return 0;
         }
-        List<JsonNode> maps = Output.list(cluster.path("maps"));
+        ClusterResponse cluster = TocsinApi.read(response, ClusterResponse.class);
+
         var table = new Table("Name", "Address", "Clock", "Behind", "Waiting", "Differs");
-        table.line(cluster.path("name").asText(), "(asked)", "", "", "", "");
-        for (JsonNode member : Output.list(cluster.path("members"))) {
-            table.line(line(member, maps));
+        table.line(cluster.name(), "(asked)", "", "", "", "");
+        for (ClusterResponse.Member member : cluster.members()) {
+            table.line(line(member, cluster.maps()));
         }
         var out = globals.streams().out();
         table.print(out);
-        for (JsonNode peer : Output.list(cluster.path("unreachable"))) {
-            out.print("\nUnreachable: " + peer.path("message").asText() + "\n");
+        for (ClusterResponse.Unreachable peer : cluster.unreachable()) {
+            out.print("\nUnreachable: " + peer.message() + "\n");
         }
-        maps.stream()
-                .filter(map -> !map.path("durable").asBoolean(true))
+        cluster.maps().stream()
+                .filter(map -> !map.error().isEmpty())
                 .forEach(map ->
                         out.print(
                                 "\n%s cannot be written to disk: %s\n"
-                                        .formatted(
-                                                map.path("name").asText(),
-                                                map.path("trouble").asText())));
+                                        .formatted(map.name(), map.error())));
         return 0;
     }
 
-    private static String[] line(JsonNode member, List<JsonNode> maps) {
-        String name = member.path("name").asText();
+    private static String[] line(
+            ClusterResponse.Member member, List<ClusterResponse.MapState> maps) {
+        String name = member.name();
         double behind = 0;
         long waiting = 0;
         var differing = new ArrayList<String>();
-        for (JsonNode map : maps) {
-            for (JsonNode peer : Output.list(map.path("peers"))) {
-                if (peer.path("name").asText().equals(name)) {
-                    behind = Math.max(behind, peer.path("lagSeconds").asDouble());
-                    waiting += peer.path("waiting").asLong();
-                    if (!peer.path("inStep").asBoolean()) {
-                        differing.add(map.path("name").asText());
+        for (ClusterResponse.MapState map : maps) {
+            for (ClusterResponse.Peer peer : map.peers()) {
+                if (peer.name().equals(name)) {
+                    behind = Math.max(behind, peer.lagSeconds());
+                    waiting += peer.waiting();
+                    if (!peer.inSync()) {
+                        differing.add(map.name());
                     }
                 }
             }
         }
         return new String[] {
             name,
-            member.path("address").asText(),
-            String.format(Locale.ROOT, "%+.3fs", member.path("clockSkewSeconds").asDouble()),
+            member.address(),
+            String.format(Locale.ROOT, "%+.3fs", member.clockSkewSeconds()),
             String.format(Locale.ROOT, "%.1fs", behind),
             Long.toString(waiting),
             differing.isEmpty() ? "-" : String.join(" ", differing)

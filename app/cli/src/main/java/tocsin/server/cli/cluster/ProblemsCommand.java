@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
+import tocsin.server.responses.ProblemResponse;
 
 import java.io.PrintStream;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `problems`: what is wrong now.
@@ -20,32 +23,21 @@ public final class ProblemsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode problems = globals.own().get("/problems");
+        JsonNode response = globals.own().get("/problems");
         if (globals.wantsJson()) {
-            globals.format().json(problems);
+            globals.format().json(response);
             return 0;
         }
+        List<ProblemResponse> problems = TocsinApi.readAll(response, ProblemResponse.class);
         PrintStream out = globals.streams().out();
         if (problems.isEmpty()) {
             out.print("No problems found\n");
         }
-        for (JsonNode each : problems) {
-            String team = each.has("team") ? ", team " + each.path("team").asText() : "";
-            out.print(
-                    each.path("kind").asText()
-                            + " ("
-                            + each.path("state").asText()
-                            + team
-                            + ") since "
-                            + each.path("since").asText()
-                            + "\n");
-            out.print(
-                    "  "
-                            + each.path("summary").asText()
-                            + "\n  "
-                            + each.path("advice").asText()
-                            + "\n");
-            out.print("  See " + globals.server().url(each.path("manual").asText()) + "\n");
+        for (ProblemResponse each : problems) {
+            String team = each.team().map(name -> ", team " + name).orElse("");
+            out.print(each.kind() + " (" + each.state() + team + ") since " + each.since() + "\n");
+            out.print("  " + each.summary() + "\n  " + each.advice() + "\n");
+            out.print("  See " + globals.server().url(each.manual()) + "\n");
         }
         return 0;
     }

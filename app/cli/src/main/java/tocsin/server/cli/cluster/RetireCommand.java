@@ -7,6 +7,8 @@ import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
+import tocsin.server.responses.ProblemResponse;
 
 import java.util.concurrent.Callable;
 
@@ -37,7 +39,7 @@ public final class RetireCommand implements Callable<Integer> {
                     .out()
                     .print(
                             "Retired: "
-                                    + problem.path("summary").asText()
+                                    + TocsinApi.read(problem, ProblemResponse.class).summary()
                                     + "\n"
                                     + "Its alarm will resolve. If it returns, Tocsin will watch it"
                                     + " again.\n");

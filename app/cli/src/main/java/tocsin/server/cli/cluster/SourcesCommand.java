@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.SourcesResponse;
 
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
 /// `sources`: the senders of samples.
 @Command(name = "sources", description = "List the senders of samples, and their rule files.")
@@ -23,30 +23,26 @@ public final class SourcesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode report = globals.own().get("/sources");
+        JsonNode response = globals.own().get("/sources");
         if (globals.wantsJson()) {
-            globals.format().json(report);
+            globals.format().json(response);
             return 0;
         }
-        for (JsonNode problem : report.path("problems")) {
-            globals.streams().err().print("Warning: " + problem.path("detail").asText() + "\n");
+        SourcesResponse report = TocsinApi.read(response, SourcesResponse.class);
+        for (SourcesResponse.Problem problem : report.problems()) {
+            globals.streams().err().print("Warning: " + problem.detail() + "\n");
         }
         var table = new Table("Source", "State", "Last sample", "Delay", "Series", "Rule files");
-        for (JsonNode source : report.path("sources")) {
-            table.line(
-                    source.path("name").asText(),
-                    source.path("state").asText(),
-                    source.has("lastSampleAt")
-                            ? Instant.parse(source.path("lastSampleAt").asText())
-                                    .truncatedTo(ChronoUnit.SECONDS)
-                                    .toString()
-                            : "-",
-                    source.has("delaySeconds") ? source.path("delaySeconds").asLong() + "s" : "-",
-                    source.path("series").asText(),
-                    source.path("ruleFiles")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .collect(Collectors.joining(" ")));
+        for (SourcesResponse.Source source : report.sources()) {
+            table.values(
+                    source.name(),
+                    source.state(),
+                    source.lastSampleAt()
+                            .map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString())
+                            .orElse("-"),
+                    source.delaySeconds().map(delay -> delay.longValue() + "s").orElse("-"),
+                    source.series(),
+                    String.join(" ", source.ruleFiles()));
         }
         table.print(globals.streams().out());
         return 0;

@@ -6,9 +6,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 
 import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
+import tocsin.server.responses.ApiJson;
+import tocsin.server.responses.ErrorResponse;
+import tocsin.server.responses.ExplainResponse;
 
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 
 /// A client of Tocsin's own API.
 public final class TocsinApi {
@@ -24,7 +28,7 @@ public final class TocsinApi {
         return json(http.get(BASE + path));
     }
 
-    /// Reads a route that Alertmanager and older releases lack; a missing node from them.
+    /// Reads a route that Alertmanager lacks; a missing node from it.
     public JsonNode optional(String path) {
         Response response = http.get(BASE + path);
         return response.status() == 404 || response.status() == 405
@@ -38,7 +42,11 @@ public final class TocsinApi {
         if (response.status() == 404) {
             try {
                 JsonNode body = Json.MAPPER.readTree(response.body());
-                if (body.has("verdict")) {
+                if (body.isObject()
+                        && !ApiJson.MAPPER
+                                .treeToValue(body, ExplainResponse.NotFound.class)
+                                .verdict()
+                                .isEmpty()) {
                     return body;
                 }
             } catch (JsonProcessingException _) {
@@ -75,24 +83,42 @@ public final class TocsinApi {
         return json(http.delete(BASE + path));
     }
 
-    private static JsonNode json(Response response) {
-        JsonNode node;
+    /// Reads a response as its record. JSON output prints the tree instead, which keeps the fields
+    /// of later releases.
+    public static <T> T read(JsonNode response, Class<T> type) {
         try {
-            node = Json.MAPPER.readTree(response.body());
+            return ApiJson.MAPPER.treeToValue(response, type);
         } catch (JsonProcessingException e) {
-            if (!response.isSuccess()) {
-                throw refused(response, response.body().strip());
-            }
+            throw new CommandException(
+                    "unexpected response from the server: " + e.getOriginalMessage());
+        }
+    }
+
+    /// Reads a response that is an array of records.
+    public static <T> List<T> readAll(JsonNode response, Class<T> type) {
+        return response.valueStream().map(each -> read(each, type)).toList();
+    }
+
+    /// The reason in an error response, or else its whole body.
+    public static String reason(String body) {
+        try {
+            ErrorResponse refusal = ApiJson.MAPPER.readValue(body, ErrorResponse.class);
+            return refusal == null || refusal.error().isEmpty() ? body.strip() : refusal.error();
+        } catch (JsonProcessingException _) {
+            return body.strip();
+        }
+    }
+
+    private static JsonNode json(Response response) {
+        if (!response.isSuccess()) {
+            throw new CommandException(
+                    "the server answered " + response.status() + ": " + reason(response.body()));
+        }
+        try {
+            return Json.MAPPER.readTree(response.body());
+        } catch (JsonProcessingException e) {
             throw new CommandException(
                     "the server's response is not JSON: " + e.getOriginalMessage());
         }
-        if (!response.isSuccess()) {
-            throw refused(response, node.path("error").asText(response.body().strip()));
-        }
-        return node;
-    }
-
-    private static CommandException refused(Response response, String why) {
-        return new CommandException("the server answered " + response.status() + ": " + why);
     }
 }

@@ -11,6 +11,7 @@ import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.configs.ConfigException;
 import tocsin.server.configs.GroupYaml;
@@ -106,7 +107,7 @@ final class ConfigClient {
         if (response.status() / 100 == 2) {
             return response.body();
         }
-        String reason = reason(response.body().strip());
+        String reason = TocsinApi.reason(response.body());
         throw new CommandException(
                 "the server answered %d: %s"
                         .formatted(
@@ -114,13 +115,5 @@ final class ConfigClient {
                                 reason.equals("404 page not found")
                                         ? reason + "; does it run with --web.enable-config-api?"
                                         : reason));
-    }
-
-    private static String reason(String body) {
-        try {
-            return Json.MAPPER.readTree(body).path("error").asText(body);
-        } catch (JsonProcessingException _) {
-            return body;
-        }
     }
 }

@@ -9,8 +9,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.DiffResponse;
+import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.VersionsResponse;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -104,11 +108,12 @@ public final class VersionCommands {
         }
 
         /// Calls the server, and prints its response as JSON or with `print`.
-        int run(
+        <T> int run(
                 String method,
                 String route,
                 Map<String, String> further,
-                BiConsumer<JsonNode, PrintStream> print) {
+                Class<T> type,
+                BiConsumer<T, PrintStream> print) {
             Output output = globals.format();
             var parameters = new ArrayList<>(document.parameters());
             parameters.addAll(further.entrySet());
@@ -118,7 +123,7 @@ public final class VersionCommands {
             if (globals.wantsJson()) {
                 output.json(response);
             } else {
-                print.accept(response, globals.streams().out());
+                print.accept(TocsinApi.read(response, type), globals.streams().out());
             }
             return 0;
         }
@@ -132,20 +137,18 @@ public final class VersionCommands {
 
         @Override
         public Integer call() {
-            return run("Get", "versions", Map.of(), Versions::print);
+            return run("Get", "versions", Map.of(), VersionsResponse.class, Versions::print);
         }
 
-        private static void print(JsonNode response, PrintStream out) {
+        private static void print(VersionsResponse response, PrintStream out) {
             var table = new Table("Version", "Time", "Author", "Change");
-            for (JsonNode version : response.path("versions")) {
-                table.line(
-                        version.path("id").asText(),
-                        version.path("time").asText(),
-                        version.path("author").asText(),
-                        (version.path("deleted").asBoolean() ? "deleted" : "saved")
-                                + (version.path("concurrent").asBoolean()
-                                        ? ", unaware of the version below"
-                                        : ""));
+            for (VersionsResponse.Version version : response.versions()) {
+                table.values(
+                        version.id(),
+                        version.time(),
+                        version.author(),
+                        (version.deleted() ? "deleted" : "saved")
+                                + (version.concurrent() ? ", unaware of the version below" : ""));
             }
             table.print(out);
         }
@@ -175,7 +178,8 @@ public final class VersionCommands {
                     "Get",
                     "diff",
                     Map.of("from", from, "to", to),
-                    (response, out) -> out.print(response.path("diff").asText()));
+                    DiffResponse.class,
+                    (response, out) -> out.print(response.diff()));
         }
     }
 
@@ -198,13 +202,9 @@ public final class VersionCommands {
                     "Post",
                     "rollback",
                     Map.of("version", to),
+                    IdResponse.class,
                     (response, out) ->
-                            out.print(
-                                    "Restored "
-                                            + to
-                                            + " as version "
-                                            + response.path("id").asText()
-                                            + "\n"));
+                            out.print("Restored " + to + " as version " + response.id() + "\n"));
         }
     }
 }

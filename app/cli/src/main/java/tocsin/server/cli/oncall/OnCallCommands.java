@@ -13,14 +13,22 @@ import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.HeartbeatResponse;
+import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.OverrideResponse;
+import tocsin.server.responses.ScheduleResponse;
+import tocsin.server.responses.ShiftResponse;
 
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// `on-call`: shows schedules and heartbeats, and manages overrides.
@@ -58,10 +66,13 @@ public final class OnCallCommands {
             list(
                     "/schedules" + QueryString.of(time("at", at, null).toList()),
                     new Table("Schedule", "On Call", "Until", "Next"),
-                    "name",
-                    "onCall",
-                    "until",
-                    "next");
+                    ScheduleResponse.class,
+                    each ->
+                            List.of(
+                                    each.name(),
+                                    String.join(", ", each.onCall()),
+                                    text(each.until()),
+                                    String.join(", ", each.next())));
         }
     }
 
@@ -90,10 +101,8 @@ public final class OnCallCommands {
                                                     time("until", until, since))
                                             .toList()),
                     new Table("Person", "Starts At", "Ends At", "Source"),
-                    "person",
-                    "startsAt",
-                    "endsAt",
-                    "source");
+                    ShiftResponse.class,
+                    each -> List.of(each.person(), each.startsAt(), each.endsAt(), each.source()));
         }
     }
 
@@ -110,13 +119,16 @@ public final class OnCallCommands {
                     path(schedule) + "/overrides",
                     new Table(
                             "ID", "Add", "Remove", "Starts At", "Ends At", "Created By", "Comment"),
-                    "id",
-                    "add",
-                    "remove",
-                    "startsAt",
-                    "endsAt",
-                    "createdBy",
-                    "comment");
+                    OverrideResponse.class,
+                    each ->
+                            List.of(
+                                    each.id(),
+                                    text(each.add()),
+                                    text(each.remove()),
+                                    each.startsAt(),
+                                    each.endsAt(),
+                                    each.createdBy(),
+                                    each.comment()));
         }
     }
 
@@ -165,7 +177,9 @@ public final class OnCallCommands {
             globals.streams()
                     .out()
                     .print(
-                            (globals.wantsJson() ? created.toString() : created.path("id").asText())
+                            (globals.wantsJson()
+                                            ? created.toString()
+                                            : TocsinApi.read(created, IdResponse.class).id())
                                     + "\n");
         }
     }
@@ -191,10 +205,13 @@ public final class OnCallCommands {
             list(
                     "/heartbeats",
                     new Table("Name", "State", "Last Ping", "Due"),
-                    "name",
-                    "state",
-                    "lastPingAt",
-                    "dueAt");
+                    HeartbeatResponse.class,
+                    each ->
+                            List.of(
+                                    each.name(),
+                                    each.state(),
+                                    text(each.lastPingAt()),
+                                    each.dueAt()));
         }
     }
 
@@ -212,24 +229,17 @@ public final class OnCallCommands {
                 : Stream.of(Map.entry(key, TimeArgument.parse(text, from, zone).toString()));
     }
 
-    private void list(String path, Table table, String... fields) {
+    private static String text(Optional<?> value) {
+        return value.map(Object::toString).orElse("");
+    }
+
+    private <T> void list(String path, Table table, Class<T> type, Function<T, List<?>> cells) {
         JsonNode rows = globals.own().get(path);
         if (globals.wantsJson()) {
             globals.streams().out().print(rows + "\n");
             return;
         }
-        for (JsonNode row : rows) {
-            table.line(
-                    Stream.of(fields)
-                            .map(row::path)
-                            .map(value ->
-                                    value.isArray()
-                                            ? value.valueStream()
-                                                    .map(JsonNode::asText)
-                                                    .collect(Collectors.joining(", "))
-                                            : value.asText())
-                            .toArray(String[]::new));
-        }
+        TocsinApi.readAll(rows, type).forEach(row -> table.values(cells.apply(row).toArray()));
         table.print(globals.streams().out());
     }
 }

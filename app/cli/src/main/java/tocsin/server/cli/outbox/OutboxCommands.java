@@ -12,7 +12,10 @@ import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.OutboxCountResponse;
+import tocsin.server.responses.OutboxEntryResponse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -80,30 +83,26 @@ public final class OutboxCommands {
                             "Resolved",
                             "Cause",
                             "Group");
-            for (JsonNode entry : entries) {
-                table.line(
-                        entry.path("id").asText(),
-                        entry.path("state").asText(),
-                        place(entry),
-                        entry.path("since").asText(),
-                        entry.path("attempts").asText(),
-                        entry.path("firing").asText(),
-                        entry.path("resolved").asText(),
-                        entry.path("cause").asText().lines().findFirst().orElse(""),
-                        entry.path("groupKey").asText());
+            for (OutboxEntryResponse entry :
+                    TocsinApi.readAll(entries, OutboxEntryResponse.class)) {
+                table.values(
+                        entry.id(),
+                        entry.state(),
+                        place(entry.receiver(), entry.integration(), entry.index()),
+                        entry.since(),
+                        entry.attempts(),
+                        entry.firing(),
+                        entry.resolved(),
+                        entry.cause().lines().findFirst().orElse(""),
+                        entry.groupKey());
             }
             table.print(globals.streams().out());
             return 0;
         }
     }
 
-    static String place(JsonNode node) {
-        return node.path("receiver").asText()
-                + "/"
-                + node.path("integration").asText()
-                + "["
-                + node.path("index").asText()
-                + "]";
+    static String place(String receiver, String integration, int index) {
+        return receiver + "/" + integration + "[" + index + "]";
     }
 
     /// `outbox retry`.
@@ -135,7 +134,7 @@ public final class OutboxCommands {
     }
 
     private static int count(JsonNode answer) {
-        return answer.path("letters").asInt();
+        return TocsinApi.read(answer, OutboxCountResponse.class).entries();
     }
 
     /// `outbox drop`.

@@ -9,9 +9,15 @@ import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.IntegrationResponse;
+import tocsin.server.responses.ReceiverTestResponse;
+import tocsin.server.responses.StepsResponse;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `receiver`: shows and tests receivers.
@@ -49,19 +55,17 @@ public final class ReceiverCommands {
                             "Pending",
                             "Dead",
                             "Last error");
-            for (JsonNode each : receivers) {
-                table.line(
-                        OutboxCommands.place(each),
-                        each.path("lastSuccess").asText("-"),
-                        each.path("failuresInARow").asText(),
-                        each.path("queued").asText(),
-                        each.path("pending").asText(),
-                        each.path("dead").asText(),
-                        each.path("lastError")
-                                .path("error")
-                                .asText()
-                                .lines()
-                                .findFirst()
+            for (IntegrationResponse each :
+                    TocsinApi.readAll(receivers, IntegrationResponse.class)) {
+                table.values(
+                        OutboxCommands.place(each.receiver(), each.integration(), each.index()),
+                        each.lastSuccess().map(Instant::toString).orElse("-"),
+                        each.failuresInARow(),
+                        each.queued(),
+                        each.pending(),
+                        each.dead(),
+                        each.lastError()
+                                .flatMap(last -> last.error().lines().findFirst())
                                 .orElse(""));
             }
             table.print(globals.streams().out());
@@ -89,26 +93,28 @@ public final class ReceiverCommands {
                             .postSlow(
                                     "/receivers/test?name=" + QueryString.encode(name),
                                     Duration.ofMinutes(3));
-            JsonNode steps =
-                    globals.own()
-                            .optional("/receivers/steps?name=" + QueryString.encode(name))
-                            .at("/0/steps");
+            JsonNode chains =
+                    globals.own().optional("/receivers/steps?name=" + QueryString.encode(name));
+            List<StepsResponse.Step> steps =
+                    TocsinApi.readAll(chains, StepsResponse.class).stream()
+                            .flatMap(each -> each.steps().stream())
+                            .toList();
             if (tested.isEmpty() && steps.isEmpty()) {
                 globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
             }
             boolean allSucceeded = true;
-            for (JsonNode each : tested) {
-                String outcome = each.path("outcome").asText();
-                allSucceeded &= outcome.equals("delivered");
+            for (ReceiverTestResponse each :
+                    TocsinApi.readAll(tested, ReceiverTestResponse.class)) {
+                allSucceeded &= each.outcome().equals("delivered");
                 globals.streams()
                         .out()
                         .printf(
                                 "%s[%s]: %s in %.3fs: %s%n",
-                                each.path("integration").asText(),
-                                each.path("index").asText(),
-                                outcome,
-                                each.path("seconds").asDouble(),
-                                each.path("detail").asText());
+                                each.integration(),
+                                each.index(),
+                                each.outcome(),
+                                each.seconds(),
+                                each.detail());
             }
             if (!steps.isEmpty()) {
                 print(steps);
@@ -117,7 +123,7 @@ public final class ReceiverCommands {
         }
 
         /// A test must not wake whoever is on call, so steps are only listed.
-        private void print(JsonNode steps) {
+        private void print(List<StepsResponse.Step> steps) {
             globals.streams()
                     .out()
                     .print(
@@ -125,13 +131,13 @@ public final class ReceiverCommands {
                                     + " would escalate as follows now. Test these receivers by name"
                                     + " to send to them.\n");
             var table = new Table("After", "Every", "Receiver", "Reason");
-            for (JsonNode each : steps) {
+            for (StepsResponse.Step each : steps) {
                 table.line(
-                        each.path("after").asText(),
-                        each.path("every").asText(),
-                        each.path("receiver").asText()
-                                + (each.path("integrations").isEmpty() ? " (no integration)" : ""),
-                        each.path("reason").asText());
+                        each.after(),
+                        each.every(),
+                        each.receiver()
+                                + (each.integrations().isEmpty() ? " (no integration)" : ""),
+                        each.reason());
             }
             table.print(globals.streams().out());
         }

@@ -13,6 +13,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -133,14 +134,24 @@ public record Output(Style style, GoLayout dates, PrintStream out) {
     }
 
     public String date(JsonNode object, String field) {
-        String time = object.path(field).asText();
+        return date(object.path(field).asText());
+    }
+
+    public String date(String time) {
         return time.isEmpty() ? "" : dates.format(time);
     }
 
-    public static String labels(JsonNode object) {
-        var labels = new java.util.TreeMap<String, String>(Labels.BYTE_ORDER);
-        object.properties().forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
+    private static String labels(JsonNode object) {
+        return labels(
+                object.propertyStream()
+                        .collect(
+                                Collectors.toMap(
+                                        Map.Entry::getKey, each -> each.getValue().asText())));
+    }
+
+    public static String labels(Map<String, String> labels) {
         return labels.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(Labels.BYTE_ORDER))
                 .map(each ->
                         TerminalStream.oneLine(each.getKey())
                                 + "="

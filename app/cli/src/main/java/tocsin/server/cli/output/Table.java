@@ -24,6 +24,11 @@ public final class Table {
         return new Table(true, header);
     }
 
+    /// Adds a line of values as their texts.
+    public void values(Object... cells) {
+        line(Stream.of(cells).map(Object::toString).toArray(String[]::new));
+    }
+
     public void line(String... cells) {
         lines.add(Stream.of(cells).map(TerminalStream::oneLine).toList());
     }

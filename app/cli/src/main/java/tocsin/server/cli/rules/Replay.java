@@ -29,13 +29,14 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayHtml;
-import tocsin.server.replay.ReplayJson;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayText;
 import tocsin.server.replay.TimeInput;
+import tocsin.server.responses.ApiJson;
+import tocsin.server.responses.ReplayReportResponse;
 import tocsin.storage.local.DataFolder;
 import tocsin.version.Version;
 import tocsin.yaml.Problems;
@@ -389,7 +390,11 @@ public final class Replay implements Callable<Integer> {
     private void write(ReplayReport report) {
         String text =
                 switch (format) {
-                    case "json" -> ReplayJson.of(report);
+                    case "json" ->
+                            ApiJson.MAPPER
+                                            .valueToTree(ReplayReportResponse.of(report))
+                                            .toPrettyString()
+                                    + "\n";
                     case "html" -> ReplayHtml.of(report);
                     default -> ReplayText.of(report);
                 };

@@ -13,6 +13,8 @@ import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
+import tocsin.server.responses.StepsResponse;
 import tocsin.server.rulecheck.AlertRouting;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -80,12 +82,11 @@ final class RoutingSource {
                     globals.url != null && !globals.url.isEmpty()
                             ? globals.own().optional(STEPS)
                             : target.optional("/api/tocsin/v1" + STEPS);
-            for (JsonNode each : served) {
+            for (StepsResponse each : TocsinApi.readAll(served, StepsResponse.class)) {
                 // A file that empties a receiver is judged by itself, unless that receiver has
                 // steps.
-                if (!each.path("discards").asBoolean()
-                        && (isServed || !each.path("steps").isEmpty())) {
-                    names.remove(each.path("receiver").asText());
+                if (!each.discards() && (isServed || !each.steps().isEmpty())) {
+                    names.remove(each.receiver());
                 }
             }
         }

@@ -9,7 +9,9 @@ import picocli.CommandLine.Option;
 
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.ShadowResponse;
 
 import java.io.PrintStream;
 import java.net.URLEncoder;
@@ -55,7 +57,7 @@ public final class ShadowReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode report =
+        JsonNode response =
                 globals.own()
                         .get(
                                 "/shadow?since=%s&tolerance=%s&result=%s"
@@ -63,45 +65,41 @@ public final class ShadowReportCommand implements Callable<Integer> {
                                                 URLEncoder.encode(since, UTF_8),
                                                 URLEncoder.encode(tolerance, UTF_8),
                                                 URLEncoder.encode(result, UTF_8)));
-        if (!report.path("enabled").asBoolean()) {
+        ShadowResponse report = TocsinApi.read(response, ShadowResponse.class);
+        if (!report.enabled()) {
             throw new CommandException(
                     "the server is not in shadow mode; start it with --shadow.alertmanager-url");
         }
         if (globals.wantsJson()) {
-            globals.format().json(report);
+            globals.format().json(response);
         } else {
             print(report);
         }
         boolean differs =
                 Stream.of("missing", "extra", "late")
-                        .anyMatch(each -> report.path("counts").path(each).asInt() > 0);
-        return check && (differs || !report.path("warnings").isEmpty()) ? 2 : 0;
+                        .anyMatch(each -> report.counts().getOrDefault(each, 0) > 0);
+        return check && (differs || !report.warnings().isEmpty()) ? 2 : 0;
     }
 
-    private void print(JsonNode report) {
+    private void print(ShadowResponse report) {
         PrintStream out = globals.streams().out();
-        report.path("warnings")
-                .forEach(warning ->
-                        globals.streams().err().print("Warning: " + warning.asText() + "\n"));
+        report.warnings()
+                .forEach(warning -> globals.streams().err().print("Warning: " + warning + "\n"));
         var table =
                 new Table("Time", "Result", "Receiver", "Group", "Firing", "Resolved", "Reason");
-        for (JsonNode row : report.path("notifications")) {
-            table.line(
-                    Stream.of(
-                                    "at",
-                                    "result",
-                                    "receiver",
-                                    "groupKey",
-                                    "firing",
-                                    "resolved",
-                                    "reason")
-                            .map(field -> row.path(field).asText())
-                            .toArray(String[]::new));
+        for (ShadowResponse.Notification row : report.notifications()) {
+            table.values(
+                    row.at(),
+                    row.result(),
+                    row.receiver(),
+                    row.groupKey(),
+                    row.firing(),
+                    row.resolved(),
+                    row.reason());
         }
         table.print(out);
         out.print(
-                report.path("counts")
-                        .propertyStream()
+                report.counts().entrySet().stream()
                         .map(count -> count.getValue() + " " + count.getKey())
                         .collect(Collectors.joining(", ", "\n", "\n")));
     }

@@ -3,6 +3,7 @@ package tocsin.server.cli.shadow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -10,15 +11,18 @@ import picocli.CommandLine.Option;
 import tocsin.rules.internal.group.SourceGroups;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.ShadowRulesResponse;
+import tocsin.server.shadow.rules.RulesReport.CauseCount;
 
 import java.io.PrintStream;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// `shadow rules`: prints the comparison with the rules of Prometheus or vmalert.
 @Command(
@@ -52,45 +56,46 @@ public final class ShadowRulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode report =
+        JsonNode response =
                 globals.own()
                         .get(
                                 "/shadow/rules?since=%s&group=%s"
                                         .formatted(
                                                 URLEncoder.encode(since, UTF_8),
                                                 URLEncoder.encode(group, UTF_8)));
-        if (!report.path("enabled").asBoolean()) {
+        ShadowRulesResponse report = TocsinApi.read(response, ShadowRulesResponse.class);
+        if (!report.enabled()) {
             throw new CommandException(
                     "no rules are in shadow mode; add shadow_rules to the server's tocsin.yml");
         }
         if (!group.isEmpty()
-                && report.has("comparedAt")
-                && report.path("warnings").isEmpty()
-                && report.path("groups").isEmpty()) {
+                && report.comparedAt().isPresent()
+                && report.warnings().isEmpty()
+                && report.groups().isEmpty()) {
             throw new CommandException("no rule group named \"" + group + "\" is being compared");
         }
         if (globals.wantsJson()) {
-            globals.format().json(report);
+            globals.format().json(response);
         } else {
             print(report);
         }
-        String verdict = report.path("verdict").asText();
+        String verdict = report.verdict();
         if (!check || verdict.equals("matches")) {
             return 0;
         }
         return verdict.equals("differs") ? 2 : 3;
     }
 
-    private void print(JsonNode report) {
+    private void print(ShadowRulesResponse report) {
         PrintStream out = globals.streams().out();
         PrintStream err = globals.streams().err();
-        report.path("warnings").forEach(text -> err.print("Warning: " + text.asText() + "\n"));
-        report.path("notes").forEach(text -> err.print("Note: " + text.asText() + "\n"));
-        if (report.path("groups").isEmpty()) {
+        report.warnings().forEach(text -> err.print("Warning: " + text + "\n"));
+        report.notes().forEach(text -> err.print("Note: " + text + "\n"));
+        if (report.groups().isEmpty()) {
             out.print("No rules have been compared yet.\n");
             return;
         }
-        printCauses(report.path("causes"), out);
+        printCauses(report.causes(), out);
         var rules =
                 new Table(
                         "Group",
@@ -103,95 +108,83 @@ public final class ShadowRulesCommand implements Callable<Integer> {
                         "Late",
                         "Different",
                         "Undecided");
-        for (JsonNode each : report.path("groups")) {
-            for (JsonNode rule : each.path("rules")) {
-                Stream<JsonNode> cells =
-                        Stream.of(each.path("mode"), rule.path("name"), rule.path("verdict"));
-                rules.line(
-                        Stream.concat(
-                                        Stream.of(name(each)),
-                                        Stream.concat(
-                                                        cells,
-                                                        RESULTS.stream()
-                                                                .map(rule.path("counts")::path))
-                                                .map(JsonNode::asText))
-                                .toArray(String[]::new));
+        for (ShadowRulesResponse.Group each : report.groups()) {
+            for (ShadowRulesResponse.Rule rule : each.rules()) {
+                var cells =
+                        new ArrayList<Object>(
+                                List.of(name(each), each.mode(), rule.name(), rule.verdict()));
+                RESULTS.forEach(result -> cells.add(rule.counts().getOrDefault(result, 0)));
+                rules.values(cells.toArray());
             }
         }
         rules.print(out);
-        for (JsonNode each : report.path("groups")) {
-            each.path("rules").forEach(rule -> printFindings(each, rule, out));
+        for (ShadowRulesResponse.Group each : report.groups()) {
+            each.rules().forEach(rule -> printFindings(each, rule, out));
         }
         out.print(
                 RESULTS.stream()
-                        .map(result -> report.path("counts").path(result).asInt() + " " + result)
+                        .map(result -> report.counts().getOrDefault(result, 0) + " " + result)
                         .collect(Collectors.joining(", ", "\n", "\n")));
     }
 
-    private static void printCauses(JsonNode causes, PrintStream out) {
+    private static void printCauses(List<CauseCount> causes, PrintStream out) {
         if (causes.isEmpty()) {
             return;
         }
         out.print("Causes:\n");
-        for (JsonNode cause : causes) {
-            int rules = cause.path("rules").asInt();
+        for (CauseCount cause : causes) {
+            int rules = cause.rules();
             line(
                     out,
                     "  %s: %s %s"
                             .formatted(
-                                    cause.path("reason").asText(),
+                                    cause.reason(),
                                     rules == 1 ? "1 rule," : rules + " rules, such as",
-                                    cause.path("rule").asText()));
-            line(out, "    " + cause.path("detail").asText());
+                                    cause.rule()));
+            line(out, "    " + cause.detail());
         }
         out.print("\n");
     }
 
     /// The copies of a group for several sources have the same name.
-    private static String name(JsonNode group) {
-        String source = SourceGroups.sourceIn(group.path("file").asText());
-        return group.path("name").asText() + (source.isEmpty() ? "" : " (" + source + ")");
+    private static String name(ShadowRulesResponse.Group group) {
+        String source = SourceGroups.sourceIn(group.file());
+        return group.name() + (source.isEmpty() ? "" : " (" + source + ")");
     }
 
-    private static void printFindings(JsonNode group, JsonNode rule, PrintStream out) {
-        List<JsonNode> findings =
-                rule.path("findings")
-                        .valueStream()
-                        .filter(finding -> !finding.path("result").asText().equals("matching"))
+    private static void printFindings(
+            ShadowRulesResponse.Group group, ShadowRulesResponse.Rule rule, PrintStream out) {
+        List<ShadowRulesResponse.Finding> findings =
+                rule.findings().stream()
+                        .filter(finding -> !finding.result().equals("matching"))
                         .toList();
         if (findings.isEmpty()) {
             return;
         }
         out.print("\n");
-        line(out, name(group) + " / " + rule.path("name").asText());
-        for (JsonNode finding : findings) {
+        line(out, name(group) + " / " + rule.name());
+        for (ShadowRulesResponse.Finding finding : findings) {
             String labels =
-                    finding.path("labels")
-                            .propertyStream()
+                    finding.labels().entrySet().stream()
                             .filter(label ->
                                     !Set.of("__name__", "alertname").contains(label.getKey()))
-                            .map(label -> label.getKey() + "=" + label.getValue())
+                            .map(label -> label.getKey() + "=" + TextNode.valueOf(label.getValue()))
                             .collect(Collectors.joining(", ", " {", "}"));
-            String subject = finding.path("subject").asText();
-            String began = finding.path("since").asText();
+            String subject = finding.subject();
             String time =
-                    finding.has("until")
-                            ? "from " + began + " to " + finding.path("until").asText()
-                            : "since " + began;
+                    finding.until()
+                            .map(until -> "from " + finding.since() + " to " + until)
+                            .orElse("since " + finding.since());
             line(
                     out,
                     "  %s %s%s %s"
                             .formatted(
-                                    finding.path("result").asText(),
+                                    finding.result(),
                                     subject,
                                     subject.equals("rule") ? "" : labels,
                                     time));
-            String reason = finding.path("reason").asText();
-            line(
-                    out,
-                    "    "
-                            + (reason.isEmpty() ? "" : reason + ": ")
-                            + finding.path("detail").asText());
+            String reason = finding.reason();
+            line(out, "    " + (reason.isEmpty() ? "" : reason + ": ") + finding.detail());
         }
     }
 

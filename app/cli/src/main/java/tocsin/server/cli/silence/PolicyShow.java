@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.SilencePolicyResponse;
 
 import java.util.concurrent.Callable;
 
@@ -20,17 +22,18 @@ public final class PolicyShow implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode policy = globals.own().get("/silence-policy");
+        JsonNode response = globals.own().get("/silence-policy");
         if (globals.wantsJson()) {
-            globals.streams().out().print(policy + "\n");
+            globals.streams().out().print(response + "\n");
             return 0;
         }
+        SilencePolicyResponse policy = TocsinApi.read(response, SilencePolicyResponse.class);
         var table = new Table("Setting", "Value");
-        table.line("policy.max_duration", policy.path("maxDuration").asText("none"));
-        table.line("policy.comment_pattern", policy.path("commentPattern").asText("none"));
-        table.line("policy.reject_match_all", policy.path("rejectMatchAll").asText());
-        table.line("notices.created", policy.path("notifyCreated").asText());
-        table.line("notices.expiring_within", policy.path("notifyExpiringWithin").asText("none"));
+        table.values("policy.max_duration", policy.maxDuration().orElse("none"));
+        table.values("policy.comment_pattern", policy.commentPattern().orElse("none"));
+        table.values("policy.reject_match_all", policy.rejectMatchAll());
+        table.values("notices.created", policy.notifyCreated());
+        table.values("notices.expiring_within", policy.notifyExpiringWithin().orElse("none"));
         table.print(globals.streams().out());
         return 0;
     }

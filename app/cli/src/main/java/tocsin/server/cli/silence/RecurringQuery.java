@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
+import tocsin.server.responses.RecurringSilenceResponse;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 
 /// `recurring-silence query`.
 @Command(name = "query", description = "List recurring silences.")
@@ -35,18 +37,17 @@ public final class RecurringQuery implements Callable<Integer> {
                         "Source",
                         "Created By",
                         "Comment");
-        for (JsonNode each : all) {
+        for (RecurringSilenceResponse each :
+                TocsinApi.readAll(all, RecurringSilenceResponse.class)) {
+            Optional<RecurringSilenceResponse.Window> next = each.upcoming().stream().findFirst();
             table.line(
-                    each.path("name").asText(),
-                    each.path("matchers")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .collect(Collectors.joining(" ")),
-                    each.at("/upcoming/0/startsAt").asText("none"),
-                    each.at("/upcoming/0/endsAt").asText("none"),
-                    each.path("source").asText(),
-                    each.path("createdBy").asText(),
-                    each.path("comment").asText());
+                    each.name(),
+                    String.join(" ", each.matchers()),
+                    next.map(window -> window.startsAt().toString()).orElse("none"),
+                    next.map(window -> window.endsAt().toString()).orElse("none"),
+                    each.source(),
+                    each.createdBy(),
+                    each.comment());
         }
         table.print(globals.streams().out());
         return 0;

@@ -1,6 +1,6 @@
 package tocsin.server.api.configs;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -22,10 +22,11 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.DiffResponse;
+import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.VersionsResponse;
 
-import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -150,33 +151,21 @@ public final class VersionsResource {
 
     private Response versions(DocumentKey key) {
         History history = history(key);
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("versions");
-            for (Change version : history.versions()) {
-                write(json, version, history.isConcurrent(version));
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new VersionsResponse(
+                        Lists.transform(history.versions(), each -> version(each, history))));
     }
 
-    private static void write(JsonGenerator json, Change version, boolean concurrent)
-            throws IOException {
+    private static VersionsResponse.Version version(Change version, History history) {
         Content content = version.content().orElse(Content.of(""));
-        json.writeStartObject();
-        json.writeStringField("id", version.id());
-        json.writeStringField("author", version.author());
-        json.writeStringField("time", version.at().toString());
-        json.writeBooleanField("deleted", version.content().isEmpty());
-        json.writeBooleanField("concurrent", concurrent);
-        json.writeStringField("text", content.text());
-        json.writeObjectFieldStart("templates");
-        for (Map.Entry<String, String> template : new TreeMap<>(content.templates()).entrySet()) {
-            json.writeStringField(template.getKey(), template.getValue());
-        }
-        json.writeEndObject();
-        json.writeEndObject();
+        return new VersionsResponse.Version(
+                version.id(),
+                version.author(),
+                version.at(),
+                version.content().isEmpty(),
+                history.isConcurrent(version),
+                content.text(),
+                new TreeMap<>(content.templates()));
     }
 
     private Response diff(DocumentKey key, UriInfo uri) {
@@ -186,23 +175,16 @@ public final class VersionsResource {
                 parameter(uri, "from").map(history::find).or(() -> history.before(to));
         List<String> lines =
                 Differences.of(key.toString(), from.flatMap(Change::content), to.content());
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeStringField("from", from.map(Change::id).orElse(""));
-            json.writeStringField("to", to.id());
-            json.writeStringField(
-                    "diff", lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new DiffResponse(
+                        from.map(Change::id).orElse(""),
+                        to.id(),
+                        lines.stream().map(line -> line + "\n").collect(Collectors.joining())));
     }
 
     private Response rollBack(DocumentKey key, UriInfo uri) throws InterruptedException {
         var edit = Requests.edit().basedOn(parameter(uri, "base"));
         Change written = configs.rollBack(key, required(uri, "version"), edit);
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeStringField("id", written.id());
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(new IdResponse(written.id()));
     }
 }

@@ -8,10 +8,12 @@ import tocsin.duration.DurationText;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.SilencePolicyResponse;
 import tocsin.silence.SilencePolicy;
 import tocsin.silence.SilenceSettings;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// `/api/tocsin/v1/silence-policy`: this member's policy and notices.
 @Path("/api/tocsin/v1/silence-policy")
@@ -28,21 +30,14 @@ public final class PolicyResource {
         SilenceSettings settings = service.settings();
         SilencePolicy policy = settings.policy();
         Duration expiring = settings.notices().expiringWithin();
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            if (policy.maxDuration().isPresent()) {
-                json.writeStringField(
-                        "maxDuration", DurationText.format(policy.maxDuration().get()));
-            }
-            if (policy.commentPattern().isPresent()) {
-                json.writeStringField("commentPattern", policy.commentPattern().get().value());
-            }
-            json.writeBooleanField("rejectMatchAll", policy.rejectMatchAll());
-            json.writeBooleanField("notifyCreated", settings.notices().created());
-            if (expiring.isPositive()) {
-                json.writeStringField("notifyExpiringWithin", DurationText.format(expiring));
-            }
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new SilencePolicyResponse(
+                        policy.maxDuration().map(DurationText::format),
+                        policy.commentPattern().map(pattern -> pattern.value()),
+                        policy.rejectMatchAll(),
+                        settings.notices().created(),
+                        Optional.of(expiring)
+                                .filter(Duration::isPositive)
+                                .map(DurationText::format)));
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -21,12 +20,12 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.NameResponse;
+import tocsin.server.responses.RecurringSilenceResponse;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
 
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -62,8 +61,7 @@ public final class RecurringResource {
 
     @GET
     public Response list() throws InterruptedException {
-        List<ObjectNode> all = service.list().stream().map(this::json).toList();
-        return JsonAnswer.of(out -> JSON.writeValue(out, all));
+        return JsonAnswer.of(service.list().stream().map(this::response).toList());
     }
 
     @POST
@@ -91,7 +89,7 @@ public final class RecurringResource {
         if (rejection.isPresent()) {
             throw JsonAnswer.refused(rejection.get().status(), rejection.get().reason());
         }
-        return JsonAnswer.of(out -> JSON.writeValue(out, Map.of("name", name)));
+        return JsonAnswer.of(new NameResponse(name));
     }
 
     private RecurringSilence read(JsonNode posted, String user) {
@@ -114,28 +112,20 @@ public final class RecurringResource {
                 posted.path("comment").asText(""));
     }
 
-    private ObjectNode json(RecurringEntry entry) {
+    private RecurringSilenceResponse response(RecurringEntry entry) {
         RecurringSilence silence = entry.definition();
-        ObjectNode json =
-                JSON.createObjectNode()
-                        .put("name", silence.name())
-                        .putPOJO(
-                                "matchers",
-                                silence.matchers().stream().map(MatcherText::of).toList())
-                        .putPOJO("timeIntervals", ScheduleSyntax.tree(silence.schedule()))
-                        .put("createdBy", silence.createdBy())
-                        .put("comment", silence.comment())
-                        .put(
-                                "source",
-                                entry.status() == RecurringEntry.Status.FILE ? "file" : "api")
-                        .put("updatedAt", entry.updatedAt().toString());
-        var upcoming = json.putArray("upcoming");
-        silence.upcoming(service.now().truncatedTo(ChronoUnit.SECONDS))
-                .limit(LISTED_WINDOWS)
-                .forEach(window ->
-                        upcoming.addObject()
-                                .put("startsAt", window.start().toString())
-                                .put("endsAt", window.end().toString()));
-        return json;
+        return new RecurringSilenceResponse(
+                silence.name(),
+                silence.matchers().stream().map(MatcherText::of).toList(),
+                JSON.valueToTree(ScheduleSyntax.tree(silence.schedule())),
+                silence.createdBy(),
+                silence.comment(),
+                entry.status() == RecurringEntry.Status.FILE ? "file" : "api",
+                entry.updatedAt(),
+                silence.upcoming(service.now().truncatedTo(ChronoUnit.SECONDS))
+                        .limit(LISTED_WINDOWS)
+                        .map(window ->
+                                new RecurringSilenceResponse.Window(window.start(), window.end()))
+                        .toList());
     }
 }

@@ -1,10 +1,10 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -29,8 +29,8 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.AckResponse;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,24 +181,17 @@ public final class AcksResource {
     }
 
     private static Response answer(List<Acknowledged> found) {
-        return JsonAnswer.of(json -> {
-            json.writeStartArray();
-            for (Acknowledged each : found) {
-                write(json, each);
-            }
-            json.writeEndArray();
-        });
+        return JsonAnswer.of(Lists.transform(found, AcksResource::response));
     }
 
-    private static void write(JsonGenerator json, Acknowledged found) throws IOException {
+    private static AckResponse response(Acknowledged found) {
         Acknowledgement by = found.by();
-        json.writeStartObject();
-        json.writeStringField("fingerprint", found.alert().fingerprint().toString());
-        JsonFields.labels(json, "labels", found.alert().labels());
-        json.writeStringField("createdBy", by.by());
-        json.writeStringField("comment", by.comment());
-        json.writeStringField("createdAt", by.at().toString());
-        json.writeStringField("endsAt", by.until().toString());
-        json.writeEndObject();
+        return new AckResponse(
+                found.alert().fingerprint().toString(),
+                found.alert().labels().toMap(),
+                by.by(),
+                by.comment(),
+                by.at(),
+                by.until());
     }
 }

@@ -1,11 +1,9 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.mesh.MeshView;
@@ -13,12 +11,11 @@ import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.internal.Reachability;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
+import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.ClusterResponse;
 
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -28,7 +25,6 @@ import java.util.function.Supplier;
 @Path("/api/tocsin/v1/cluster")
 @Scoped(Scoping.REFUSED)
 public final class ClusterResource {
-    private static final JsonFactory JSON = new JsonFactory();
 
     private final Supplier<MeshView> mesh;
     private final Reachability reachability;
@@ -55,94 +51,54 @@ public final class ClusterResource {
     /// Returns the current state of the cluster.
     @GET
     public Response cluster() {
-        var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            write(json, mesh.get());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Response.ok(text.toString(), MediaType.APPLICATION_JSON_TYPE).build();
+        MeshView view = mesh.get();
+        return JsonAnswer.of(
+                new ClusterResponse(
+                        view.self(),
+                        status.get(),
+                        version,
+                        Lists.transform(view.members(), ClusterResource::member),
+                        Lists.transform(reachability.unreachable(), ClusterResource::unreachable),
+                        Lists.transform(configurations.get(), ClusterResource::configuration),
+                        Lists.transform(view.maps(), ClusterResource::map)));
     }
 
-    private void write(JsonGenerator json, MeshView view) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", view.self());
-        json.writeStringField("status", status.get());
-        json.writeStringField("version", version);
-        json.writeArrayFieldStart("members");
-        for (MeshView.Member member : view.members()) {
-            json.writeStartObject();
-            json.writeStringField("name", member.name());
-            json.writeStringField("address", member.address());
-            json.writeNumberField("clockSkewSeconds", seconds(member.skew()));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("unreachable");
-        for (UnreachablePeer peer : reachability.unreachable()) {
-            write(json, peer);
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("configurations");
-        for (RuleMemberView member : configurations.get()) {
-            write(json, member);
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("maps");
-        for (MeshView.MapView map : view.maps()) {
-            write(json, map);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static ClusterResponse.Member member(MeshView.Member member) {
+        return new ClusterResponse.Member(member.name(), member.address(), seconds(member.skew()));
     }
 
-    private static void write(JsonGenerator json, UnreachablePeer peer) throws IOException {
-        json.writeStartObject();
-        if (peer.name().isPresent()) {
-            json.writeStringField("name", peer.name().get());
-        }
-        json.writeStringField("address", peer.address());
-        json.writeStringField("reason", peer.cause().code());
-        json.writeStringField("message", peer.message());
-        json.writeNumberField("durationSeconds", seconds(peer.duration()));
-        json.writeEndObject();
+    private static ClusterResponse.Unreachable unreachable(UnreachablePeer peer) {
+        return new ClusterResponse.Unreachable(
+                peer.name(),
+                peer.address(),
+                peer.cause().code(),
+                peer.message(),
+                seconds(peer.duration()));
     }
 
-    private static void write(JsonGenerator json, RuleMemberView member) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("member", member.name());
-        json.writeStringField("rulesHash", member.rulesHash());
-        json.writeStringField("routingHash", member.routingHash());
-        json.writeBooleanField("samplesComplete", member.completeSince() == SampleCoverage.ALL);
-        json.writeNumberField("ownedGroups", member.ownedGroups());
-        json.writeArrayFieldStart("outdatedGroups");
-        for (String group : member.outdatedGroups()) {
-            json.writeString(group);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static ClusterResponse.Configuration configuration(RuleMemberView member) {
+        return new ClusterResponse.Configuration(
+                member.name(),
+                member.rulesHash(),
+                member.routingHash(),
+                member.completeSince() == SampleCoverage.ALL,
+                member.ownedGroups(),
+                member.outdatedGroups());
     }
 
-    private static void write(JsonGenerator json, MeshView.MapView map) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", map.name());
-        json.writeNumberField("entries", map.entries());
-        json.writeStringField("digest", map.digest());
-        json.writeBooleanField("durable", map.trouble().isEmpty());
-        json.writeStringField("error", map.trouble());
-        json.writeStringField("trouble", map.trouble()); // deprecated
-        json.writeArrayFieldStart("peers");
-        for (MeshView.Peer peer : map.peers()) {
-            json.writeStartObject();
-            json.writeStringField("name", peer.name());
-            json.writeNumberField("lagSeconds", seconds(peer.lag()));
-            json.writeNumberField("waiting", peer.waiting());
-            json.writeBooleanField("inSync", peer.inStep());
-            json.writeBooleanField("inStep", peer.inStep()); // deprecated
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static ClusterResponse.MapState map(MeshView.MapView map) {
+        return new ClusterResponse.MapState(
+                map.name(),
+                map.entries(),
+                map.digest(),
+                map.trouble().isEmpty(),
+                map.trouble(),
+                Lists.transform(map.peers(), ClusterResource::peer));
+    }
+
+    private static ClusterResponse.Peer peer(MeshView.Peer peer) {
+        return new ClusterResponse.Peer(
+                peer.name(), seconds(peer.lag()), peer.waiting(), peer.inStep());
     }
 
     private static double seconds(Duration duration) {

@@ -1,6 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -16,12 +16,15 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.EvaluationsResponse;
+import tocsin.server.responses.RuleFindingsResponse;
 
-import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Recent rule evaluations, and the rules that need attention.
 @Path("/api/tocsin/v1/rules")
@@ -32,17 +35,6 @@ public final class EvaluationsResource {
 
     public EvaluationsResource(RuleStatusService rules) {
         this.rules = rules;
-    }
-
-    /// The deprecated path of [#evaluations].
-    @GET
-    @Path("ledger")
-    public Response ledger(
-            @QueryParam("group") Optional<String> group,
-            @QueryParam("file") Optional<String> file,
-            @QueryParam("rule") Optional<String> rule)
-            throws InterruptedException {
-        return evaluations(group, file, rule);
     }
 
     /// The recent iterations of each group on any member, and the evaluations of each rule on this
@@ -59,90 +51,71 @@ public final class EvaluationsResource {
                         .filter(each -> group.filter(n -> !n.equals(each.spec().name())).isEmpty())
                         .filter(each -> file.filter(n -> !n.equals(each.spec().file())).isEmpty())
                         .toList();
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("groups");
-            for (RuleGroupView each : groups) {
-                write(json, each, rule);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new EvaluationsResponse(Lists.transform(groups, each -> group(each, rule))));
     }
 
-    private static void write(JsonGenerator json, RuleGroupView group, Optional<String> rule)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", group.spec().name());
-        json.writeStringField("file", group.spec().file());
-        json.writeNumberField("interval", seconds(group.interval()));
-        JsonFields.objects(json, "iterations", group.ticks(), tick -> write(json, tick));
-        JsonFields.objects(json, "slots", group.ticks(), tick -> write(json, tick)); // deprecated
-        json.writeArrayFieldStart("rules");
-        for (RuleView each : group.rules()) {
-            if (rule.filter(name -> !name.equals(each.spec().name())).isEmpty()) {
-                write(json, each);
-            }
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static EvaluationsResponse.Group group(RuleGroupView group, Optional<String> rule) {
+        return new EvaluationsResponse.Group(
+                group.spec().name(),
+                group.spec().file(),
+                seconds(group.interval()),
+                Lists.transform(group.ticks(), EvaluationsResource::iteration),
+                group.rules().stream()
+                        .filter(each ->
+                                rule.filter(name -> !name.equals(each.spec().name())).isEmpty())
+                        .map(EvaluationsResource::rule)
+                        .toList());
     }
 
-    private static void write(JsonGenerator json, Tick tick) throws IOException {
-        json.writeStringField("due", tick.slot().toString());
-        json.writeStringField("member", tick.member());
-        json.writeStringField(
-                "outcome",
+    private static EvaluationsResponse.Iteration iteration(Tick tick) {
+        String outcome =
                 switch (tick.kind()) {
                     case IN_TIME -> "on_time";
                     case CAUGHT_UP -> "caught_up";
                     case TOO_SLOW -> "too_slow";
                     case LET_GO -> "skipped";
-                });
-        json.writeStringField("how", tick.kind().name().toLowerCase(Locale.ROOT)); // deprecated
-        json.writeNumberField("lateness", seconds(tick.lateness()));
-        json.writeNumberField("took", seconds(tick.took()));
-        json.writeNumberField("failedRules", tick.failed());
+                };
+        return new EvaluationsResponse.Iteration(
+                tick.slot(),
+                tick.member(),
+                outcome,
+                seconds(tick.lateness()),
+                seconds(tick.took()),
+                tick.failed());
     }
 
-    private static void write(JsonGenerator json, RuleView rule) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", rule.spec().name());
-        json.writeStringField("type", type(rule));
-        json.writeNumberField("line", rule.spec().line());
-        json.writeStringField("health", rule.health());
-        json.writeBooleanField("matchedNothing", rule.history().matchedNothing());
-        if (rule.history().lastFired().isPresent()) {
-            json.writeStringField("lastFired", rule.history().lastFired().get().toString());
-        }
-        JsonFields.objects(json, "lateAlerts", rule.lateAlerts(), alert -> write(json, alert));
-        json.writeArrayFieldStart("evaluations");
-        for (EvaluationView each : rule.history().evaluations()) {
-            json.writeStartObject();
-            json.writeStringField("due", each.due().toString());
-            json.writeStringField("started", each.started().toString());
-            json.writeNumberField("lateness", seconds(each.lateness()));
-            if (each.skipped().isEmpty()) {
-                json.writeStringField("finished", each.started().plus(each.took()).toString());
-                json.writeNumberField("took", seconds(each.took()));
-                if (each.samplesIn().isPresent()) {
-                    json.writeNumberField("samplesIn", each.samplesIn().getAsLong());
-                }
-                json.writeNumberField("seriesOut", each.seriesOut());
-                json.writeStringField("error", each.error());
-            } else {
-                json.writeStringField("skipped", each.skipped());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static EvaluationsResponse.Rule rule(RuleView rule) {
+        return new EvaluationsResponse.Rule(
+                rule.spec().name(),
+                type(rule),
+                rule.spec().line(),
+                rule.health(),
+                rule.history().matchedNothing(),
+                rule.history().lastFired(),
+                Lists.transform(rule.lateAlerts(), EvaluationsResource::lateAlert),
+                Lists.transform(rule.history().evaluations(), EvaluationsResource::evaluation));
     }
 
-    private static void write(JsonGenerator json, LateAlert alert) throws IOException {
-        JsonFields.labels(json, "labels", alert.labels());
-        json.writeStringField("effect", alert.effect().name().toLowerCase(Locale.ROOT));
-        json.writeStringField("since", alert.since().toString());
+    private static EvaluationsResponse.Evaluation evaluation(EvaluationView view) {
+        Optional<EvaluationView> ran = Optional.of(view).filter(_ -> view.skipped().isEmpty());
+        return new EvaluationsResponse.Evaluation(
+                view.due(),
+                view.started(),
+                seconds(view.lateness()),
+                ran.map(_ -> view.started().plus(view.took())),
+                ran.map(_ -> seconds(view.took())),
+                ran.map(EvaluationView::samplesIn).orElse(OptionalLong.empty()),
+                ran.map(EvaluationView::seriesOut),
+                ran.map(EvaluationView::error),
+                view.skipped());
+    }
+
+    private static EvaluationsResponse.LateAlert lateAlert(LateAlert alert) {
+        return new EvaluationsResponse.LateAlert(
+                alert.labels().toMap(),
+                alert.effect().name().toLowerCase(Locale.ROOT),
+                alert.since());
     }
 
     private static String type(RuleView rule) {
@@ -161,52 +134,38 @@ public final class EvaluationsResource {
     @Path("report")
     public Response report() throws InterruptedException {
         List<RuleGroupView> groups = rules.groups();
-        List<List<String>> cycles = rules.cycles();
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            list(json, "failing", groups, Finding.FAILING);
-            list(json, "matchNothing", groups, Finding.MATCHES_NOTHING);
-            list(json, "neverFired", groups, Finding.NEVER_FIRED);
-            json.writeArrayFieldStart("cycles");
-            for (List<String> cycle : cycles) {
-                json.writeStartArray();
-                for (String group : cycle) {
-                    json.writeString(group);
-                }
-                json.writeEndArray();
-            }
-            json.writeEndArray();
-            json.writeArrayFieldStart("quarantined");
-            for (RuleStatusService.Quarantined file : rules.quarantined()) {
-                json.writeStartObject();
-                json.writeStringField("file", file.file());
-                json.writeStringField("since", file.since().toString());
-                json.writeBooleanField("lastGoodVersionRuns", file.lastGoodRuns());
-                json.writeStringField("reason", file.reason());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new RuleFindingsResponse(
+                        rulesWith(Finding.FAILING, groups),
+                        rulesWith(Finding.MATCHES_NOTHING, groups),
+                        rulesWith(Finding.NEVER_FIRED, groups),
+                        rules.cycles(),
+                        Lists.transform(
+                                rules.quarantined(),
+                                file ->
+                                        new RuleFindingsResponse.Quarantined(
+                                                file.file(),
+                                                file.since(),
+                                                file.lastGoodRuns(),
+                                                file.reason()))));
     }
 
-    private static void list(
-            JsonGenerator json, String name, List<RuleGroupView> groups, Finding wanted)
-            throws IOException {
-        json.writeArrayFieldStart(name);
+    private static List<RuleFindingsResponse.Rule> rulesWith(
+            Finding wanted, List<RuleGroupView> groups) {
+        var found = new ArrayList<RuleFindingsResponse.Rule>();
         for (RuleGroupView group : groups) {
             for (RuleView rule : group.rules()) {
                 if (Finding.of(rule).contains(wanted)) {
-                    json.writeStartObject();
-                    json.writeStringField("rule", rule.spec().name());
-                    json.writeStringField("group", group.spec().name());
-                    json.writeStringField("file", group.spec().file());
-                    json.writeNumberField("line", rule.spec().line());
-                    json.writeStringField("lastError", rule.lastError());
-                    json.writeEndObject();
+                    found.add(
+                            new RuleFindingsResponse.Rule(
+                                    rule.spec().name(),
+                                    group.spec().name(),
+                                    group.spec().file(),
+                                    rule.spec().line(),
+                                    rule.lastError()));
                 }
             }
         }
-        json.writeEndArray();
+        return found;
     }
 }

@@ -8,18 +8,14 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
-import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Explains why alerts were or were not notified.
 @Path("/api/tocsin/v1/explain")
@@ -54,44 +50,12 @@ public final class ExplainResource {
                             one.isPresent()
                                     ? service.explain(one.get(), parameters.time("at"))
                                     : service.explain(parameters);
-                    return report.isEmpty() ? notFound(report) : found(report, one.isPresent());
+                    if (report.isEmpty()) {
+                        return JsonAnswer.of(404, ExplainResponses.notFound(report));
+                    }
+                    var responses = new ExplainResponses(service.source().history()::host);
+                    return JsonAnswer.of(
+                            one.isPresent() ? responses.first(report) : responses.all(report));
                 });
-    }
-
-    private Response found(ExplainReport report, boolean singleAlert) {
-        return JsonAnswer.of(json -> {
-            var fields = new ExplainJson(json, service.source().history()::host);
-            json.writeStartObject();
-            if (singleAlert) {
-                fields.alert(
-                        report.alerts().getFirst(), report.verdictOf(report.alerts().getFirst()));
-                fields.context(report);
-            } else {
-                fields.report(report);
-            }
-            json.writeEndObject();
-        });
-    }
-
-    private static Response notFound(ExplainReport report) {
-        List<String> context =
-                Stream.concat(report.notes().stream().map(Cause::text), report.warnings().stream())
-                        .toList();
-        Response body =
-                JsonAnswer.of(json -> {
-                    json.writeStartObject();
-                    json.writeStringField(
-                            "error",
-                            report.verdict()
-                                    + (context.isEmpty()
-                                            ? ""
-                                            : " (" + String.join("; ", context) + ")"));
-                    json.writeStringField("verdict", report.verdict());
-                    json.writeStringField("code", report.reason().code());
-                    new ExplainJson(json, UnaryOperator.identity()).notes(report);
-                    JsonFields.strings(json, "suggestions", report.suggestions());
-                    json.writeEndObject();
-                });
-        return Response.fromResponse(body).status(404).build();
     }
 }

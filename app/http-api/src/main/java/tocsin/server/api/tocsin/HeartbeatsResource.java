@@ -1,5 +1,7 @@
 package tocsin.server.api.tocsin;
 
+import com.google.common.collect.Lists;
+
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
@@ -18,6 +20,8 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.HeartbeatResponse;
+import tocsin.server.responses.NameResponse;
 
 import java.util.List;
 import java.util.Locale;
@@ -44,20 +48,15 @@ public final class HeartbeatsResource {
                         .stream()
                         .filter(each -> isVisible(each.heartbeat()))
                         .toList();
-        return JsonAnswer.of(json -> {
-            json.writeStartArray();
-            for (Heartbeats.Status each : visible) {
-                json.writeStartObject();
-                json.writeStringField("name", each.heartbeat().name());
-                json.writeStringField("state", each.state().name().toLowerCase(Locale.ROOT));
-                if (each.lastPingAt().isPresent()) {
-                    json.writeStringField("lastPingAt", each.lastPingAt().get().toString());
-                }
-                json.writeStringField("dueAt", each.dueAt().toString());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+        return JsonAnswer.of(Lists.transform(visible, HeartbeatsResource::response));
+    }
+
+    private static HeartbeatResponse response(Heartbeats.Status status) {
+        return new HeartbeatResponse(
+                status.heartbeat().name(),
+                status.state().name().toLowerCase(Locale.ROOT),
+                status.lastPingAt(),
+                status.dueAt());
     }
 
     @GET
@@ -96,11 +95,7 @@ public final class HeartbeatsResource {
                                                 + Quoting.quote(name)
                                                 + " does not exist"));
         LoopCalls.await(loop, () -> heartbeats.ping(heartbeat));
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeStringField("name", name);
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(new NameResponse(name));
     }
 
     private static boolean isVisible(Heartbeat heartbeat) {

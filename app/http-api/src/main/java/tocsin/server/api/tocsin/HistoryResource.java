@@ -1,12 +1,17 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
+
+import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
@@ -17,8 +22,9 @@ import tocsin.server.explain.Parameters;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.EventPageResponse;
 
-import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -50,11 +56,9 @@ public final class HistoryResource {
                     HistorySearch.Page page = search.page("", limit);
                     boolean endedEarly = page.lines().size() < limit && !page.next().isEmpty();
                     Response body =
-                            JsonAnswer.of(json -> {
-                                json.writeStartArray();
-                                write(json, page.lines().reversed());
-                                json.writeEndArray();
-                            });
+                            JsonAnswer.of(
+                                    Lists.transform(
+                                            page.lines().reversed(), ExplainResponses::event));
                     return Response.fromResponse(body)
                             .header("X-Tocsin-Complete", search.warnings().isEmpty() && !endedEarly)
                             .build();
@@ -72,7 +76,7 @@ public final class HistoryResource {
                     var search = new HistorySearch(source, parameters);
                     HistorySearch.Page page =
                             search.page(parameters.text("cursor"), limit(parameters));
-                    return events(search, page.next(), json -> write(json, page.lines()));
+                    return events(search, page.next(), page.lines());
                 });
     }
 
@@ -85,19 +89,7 @@ public final class HistoryResource {
                 parameters -> {
                     parameters.requireOrderedRange();
                     var search = new HistorySearch(source, parameters);
-                    Response body =
-                            events(
-                                    search,
-                                    "",
-                                    json -> {
-                                        String cursor = "";
-                                        do {
-                                            HistorySearch.Page page =
-                                                    search.page(cursor, EXPORT_PAGE);
-                                            write(json, page.lines());
-                                            cursor = page.next();
-                                        } while (!cursor.isEmpty());
-                                    });
+                    Response body = events(search, "", () -> allLines(search));
                     return Response.fromResponse(body)
                             .header(
                                     "Content-Disposition",
@@ -113,31 +105,38 @@ public final class HistoryResource {
         return requests.handle(
                 uri,
                 parameters -> {
-                    String[] found =
+                    return JsonAnswer.of(
                             HistorySearch.matching(source, parameters.matchers()).stream()
                                     .map(Fingerprint::toString)
-                                    .toArray(String[]::new);
-                    return JsonAnswer.of(json -> json.writeArray(found, 0, found.length));
+                                    .toList());
                 });
     }
 
-    private static Response events(HistorySearch search, String next, JsonAnswer.Part elements) {
-        return JsonAnswer.of(json -> {
-            json.disable(
-                    JsonGenerator.Feature
-                            .AUTO_CLOSE_JSON_CONTENT); // an aborted export must not look whole
-            json.writeStartObject();
-            JsonFields.completeness(json, search.warnings());
-            JsonFields.unlessEmpty(json, "next", next);
-            json.writeArrayFieldStart("events");
-            elements.write(json);
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+    private static Response events(HistorySearch search, String next, Iterable<EventLine> lines) {
+        List<String> warnings = search.warnings();
+        return JsonAnswer.of(
+                new EventPageResponse(
+                        warnings.isEmpty(),
+                        warnings,
+                        next,
+                        Iterables.transform(lines, ExplainResponses::event)));
     }
 
-    private void write(JsonGenerator json, List<EventLine> lines) throws IOException {
-        JsonFields.elements(json, lines, new ExplainJson(json, source.history()::host)::event);
+    /// Fetches a page only when the one before has been consumed.
+    private static Iterator<EventLine> allLines(HistorySearch search) {
+        return Iterators.concat(
+                new AbstractIterator<Iterator<EventLine>>() {
+                    private HistorySearch.@Nullable Page page;
+
+                    @Override
+                    protected @Nullable Iterator<EventLine> computeNext() {
+                        if (page != null && page.next().isEmpty()) {
+                            return endOfData();
+                        }
+                        page = search.page(page == null ? "" : page.next(), EXPORT_PAGE);
+                        return page.lines().iterator();
+                    }
+                });
     }
 
     private static int limit(Parameters parameters) {

@@ -16,9 +16,11 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.InboxResponse;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -134,16 +136,17 @@ public final class Inbox {
     /// The notifications as JSON, newest first.
     @GET
     @Produces(MediaType.APPLICATION_JSON)
-    public String get() throws IOException {
-        var out = json.createArrayNode();
-        for (Entry notification : notifications()) {
-            out.addObject()
-                    .put("at", notification.at().toString())
-                    .put("receiver", notification.receiver())
-                    .put("status", notification.status())
-                    .put("title", notification.title())
-                    .set("message", json.readTree(notification.body()));
+    public Response get() throws IOException {
+        var all = new ArrayList<InboxResponse>();
+        for (Entry each : notifications()) {
+            all.add(
+                    new InboxResponse(
+                            each.at(),
+                            each.receiver(),
+                            each.status(),
+                            each.title(),
+                            json.readTree(each.body())));
         }
-        return out.toString();
+        return JsonAnswer.of(all);
     }
 }

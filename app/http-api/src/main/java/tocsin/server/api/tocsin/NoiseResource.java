@@ -1,6 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -15,9 +15,8 @@ import tocsin.server.explain.NoiseReport;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.NoiseResponse;
 
-import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// The noise report as JSON.
@@ -37,66 +36,49 @@ public final class NoiseResource {
     public Response report(@Context UriInfo uri) throws InterruptedException {
         return requests.handle(
                 uri,
-                parameters -> {
-                    NoiseReport report = NoiseAnalysis.report(source, parameters);
-                    return JsonAnswer.of(json -> new ReportJson(json).report(report));
-                });
+                parameters -> JsonAnswer.of(response(NoiseAnalysis.report(source, parameters))));
     }
 
-    private record ReportJson(JsonGenerator json) {
-        void report(NoiseReport report) throws IOException {
-            json.writeStartObject();
-            json.writeStringField("summary", report.summary());
-            json.writeStringField("since", report.since().toString());
-            json.writeStringField("until", report.until().toString());
-            json.writeStringField("night", report.night().toString());
-            JsonFields.completeness(json, report.warnings());
-            json.writeNumberField("notifications", report.total().notifications());
-            json.writeNumberField("atNight", report.total().atNight());
-            timing("timeToAcknowledge", report.timeToAcknowledge());
-            timing("timeToResolve", report.timeToResolve());
-            JsonFields.objects(json, "rules", report.rules(), this::rule);
-            JsonFields.objects(json, "receivers", report.receivers(), this::count);
-            JsonFields.objects(json, "people", report.people(), this::count);
-            JsonFields.objects(json, "days", report.days(), this::count);
-            JsonFields.objects(json, "hours", report.hours(), this::count);
-            JsonFields.objects(
-                    json,
-                    "flapping",
-                    report.flapping(),
-                    alert -> {
-                        json.writeStringField(
-                                "fingerprint", alert.labels().fingerprint().toString());
-                        JsonFields.labels(json, "labels", alert.labels());
-                        json.writeNumberField("flaps", alert.flaps());
-                    });
-            json.writeEndObject();
-        }
+    private static NoiseResponse response(NoiseReport report) {
+        return new NoiseResponse(
+                report.summary(),
+                report.since(),
+                report.until(),
+                report.night().toString(),
+                report.warnings().isEmpty(),
+                report.warnings(),
+                report.total().notifications(),
+                report.total().atNight(),
+                report.timeToAcknowledge().map(NoiseResource::timing),
+                report.timeToResolve().map(NoiseResource::timing),
+                Lists.transform(report.rules(), NoiseResource::rule),
+                report.receivers(),
+                report.people(),
+                report.days(),
+                report.hours(),
+                Lists.transform(report.flapping(), NoiseResource::flapping));
+    }
 
-        void rule(NoiseReport.Rule rule) throws IOException {
-            count(rule.count());
-            json.writeNumberField("fired", rule.fired());
-            json.writeNumberField("flaps", rule.flaps());
-            timing("timeToAcknowledge", rule.timeToAcknowledge());
-            timing("timeToResolve", rule.timeToResolve());
-            JsonFields.objects(json, "receivers", rule.receivers(), this::count);
-            json.writeStringField("replay", "/" + rule.replay());
-        }
+    private static NoiseResponse.Rule rule(NoiseReport.Rule rule) {
+        return new NoiseResponse.Rule(
+                rule.count().name(),
+                rule.count().notifications(),
+                rule.count().atNight(),
+                rule.fired(),
+                rule.flaps(),
+                rule.timeToAcknowledge().map(NoiseResource::timing),
+                rule.timeToResolve().map(NoiseResource::timing),
+                rule.receivers(),
+                "/" + rule.replay());
+    }
 
-        void count(NoiseReport.Count count) throws IOException {
-            json.writeStringField("name", count.name());
-            json.writeNumberField("notifications", count.notifications());
-            json.writeNumberField("atNight", count.atNight());
-        }
+    private static NoiseResponse.Flapping flapping(NoiseReport.Flapping alert) {
+        return new NoiseResponse.Flapping(
+                alert.labels().fingerprint().toString(), alert.labels().toMap(), alert.flaps());
+    }
 
-        void timing(String field, Optional<NoiseReport.Timing> timing) throws IOException {
-            if (timing.isPresent()) {
-                json.writeObjectFieldStart(field);
-                json.writeNumberField("count", timing.get().count());
-                json.writeNumberField("medianSeconds", timing.get().median().toSeconds());
-                json.writeNumberField("p90Seconds", timing.get().p90().toSeconds());
-                json.writeEndObject();
-            }
-        }
+    private static NoiseResponse.Timing timing(NoiseReport.Timing timing) {
+        return new NoiseResponse.Timing(
+                timing.count(), timing.median().toSeconds(), timing.p90().toSeconds());
     }
 }

@@ -56,15 +56,9 @@ public final class OpsgeniePingResource {
         long began = System.nanoTime();
         heartbeats.ping(name);
         double seconds = Duration.ofNanos(System.nanoTime() - began).toMillis() / 1e3;
-        return Response.fromResponse(
-                        JsonAnswer.of(json -> {
-                            json.writeStartObject();
-                            json.writeStringField("result", "PONG - Heartbeat received");
-                            json.writeNumberField("took", seconds);
-                            json.writeStringField("requestId", UUID.randomUUID().toString());
-                            json.writeEndObject();
-                        }))
-                .status(202)
-                .build();
+        return JsonAnswer.of(
+                202, new Pong("PONG - Heartbeat received", seconds, UUID.randomUUID().toString()));
     }
+
+    private record Pong(String result, double took, String requestId) {}
 }

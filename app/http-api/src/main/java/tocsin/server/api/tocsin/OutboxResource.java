@@ -1,5 +1,8 @@
 package tocsin.server.api.tocsin;
 
+import com.google.common.collect.Lists;
+import com.google.common.hash.Hashing;
+
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -10,11 +13,16 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.nflog.LogKey;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
+import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.OutboxCountResponse;
+import tocsin.server.responses.OutboxEntryResponse;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -22,6 +30,8 @@ import java.util.function.Predicate;
 @Path("/api/tocsin/v1/outbox")
 @Scoped(Scoping.CONFINED)
 public final class OutboxResource {
+    private static final int ID_DIGITS = 16;
+
     private final OutboxService outbox;
 
     public OutboxResource(OutboxService outbox) {
@@ -35,13 +45,13 @@ public final class OutboxResource {
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
         List<Letters.Entry> letters = chosen(state, receiver);
-        return OutboxJson.answer(pages -> pages.letters(letters));
+        return JsonAnswer.of(Lists.transform(letters, OutboxResource::response));
     }
 
     private List<Letters.Entry> chosen(@Nullable String state, @Nullable String receiver)
             throws InterruptedException {
         if (state != null && !state.equals("pending") && !state.equals("dead")) {
-            throw OutboxJson.refused(400, "state: expected pending or dead, got \"" + state + "\"");
+            throw JsonAnswer.refused(400, "state: expected pending or dead, got \"" + state + "\"");
         }
         Predicate<Letters.Entry> wanted =
                 entry ->
@@ -55,16 +65,14 @@ public final class OutboxResource {
     @Path("{id}")
     public Response one(@PathParam("id") String id) throws InterruptedException {
         List<Letters.Entry> found = byId(id);
-        return OutboxJson.answer(pages -> pages.letter(found.getFirst()));
+        return JsonAnswer.of(response(found.getFirst()));
     }
 
     private List<Letters.Entry> byId(String id) throws InterruptedException {
         List<Letters.Entry> found =
-                outbox.letters().stream()
-                        .filter(entry -> OutboxJson.id(entry.key()).equals(id))
-                        .toList();
+                outbox.letters().stream().filter(entry -> id(entry.key()).equals(id)).toList();
         if (found.isEmpty()) {
-            throw OutboxJson.refused(404, "no undelivered notification has the ID \"" + id + "\"");
+            throw JsonAnswer.refused(404, "no undelivered notification has the ID \"" + id + "\"");
         }
         return found;
     }
@@ -100,7 +108,7 @@ public final class OutboxResource {
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
         if (state == null && receiver == null) {
-            throw OutboxJson.refused(400, "expected a state or a receiver");
+            throw JsonAnswer.refused(400, "expected a state or a receiver");
         }
         return decided(chosen(state, receiver), Letter.State.DROPPED);
     }
@@ -108,6 +116,33 @@ public final class OutboxResource {
     private Response decided(List<Letters.Entry> letters, Letter.State as)
             throws InterruptedException {
         int done = outbox.decide(letters.stream().map(Letters.Entry::key).toList(), as);
-        return OutboxJson.answer(pages -> pages.count(done));
+        return JsonAnswer.of(new OutboxCountResponse(done));
+    }
+
+    /// The ID of an entry: a prefix of its key's hash, so the same on all members.
+    private static String id(LogKey key) {
+        return Hashing.sha256()
+                .hashString(key.toString(), StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, ID_DIGITS);
+    }
+
+    private static OutboxEntryResponse response(Letters.Entry entry) {
+        LogKey key = entry.key();
+        Letter letter = entry.letter();
+        return new OutboxEntryResponse(
+                id(key),
+                letter.state().word(),
+                key.receiver(),
+                key.integration(),
+                key.index(),
+                key.group(),
+                letter.since(),
+                letter.lastAt(),
+                letter.attempts(),
+                letter.firing().size(),
+                letter.resolved().size(),
+                letter.reason(),
+                letter.cause());
     }
 }

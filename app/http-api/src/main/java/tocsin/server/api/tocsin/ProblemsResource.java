@@ -1,6 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -16,8 +16,8 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.ProblemResponse;
 
-import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +35,7 @@ public final class ProblemsResource {
     @GET
     public Response list() {
         List<ListedProblem> all = problems.within(RequestScope.current());
-        return JsonAnswer.of(json -> {
-            json.writeStartArray();
-            for (ListedProblem each : all) {
-                write(json, each);
-            }
-            json.writeEndArray();
-        });
+        return JsonAnswer.of(Lists.transform(all, ProblemsResource::response));
     }
 
     @POST
@@ -56,25 +50,20 @@ public final class ProblemsResource {
                             + Quoting.quote(id)
                             + "; it may have ended. `tocsin problems` lists the current ones");
         }
-        return JsonAnswer.of(json -> write(json, retired.get()));
+        return JsonAnswer.of(response(retired.get()));
     }
 
-    private static void write(JsonGenerator json, ListedProblem listed) throws IOException {
+    private static ProblemResponse response(ListedProblem listed) {
         Problem problem = listed.problem();
-        json.writeStartObject();
-        if (listed.absence().isPresent()) {
-            json.writeStringField("id", listed.absence().get().id());
-        }
-        json.writeStringField("kind", problem.kind().word());
-        SourcesResource.write(json, "subject", problem.subject());
-        json.writeStringField("since", listed.since().truncatedTo(ChronoUnit.SECONDS).toString());
-        if (listed.team().isPresent()) {
-            json.writeStringField("team", listed.team().get());
-        }
-        json.writeStringField("state", problem.state().word());
-        json.writeStringField("summary", problem.summary());
-        json.writeStringField("advice", problem.advice());
-        json.writeStringField("manual", "/" + problem.kind().manualPage());
-        json.writeEndObject();
+        return new ProblemResponse(
+                listed.absence().map(absence -> absence.id()),
+                problem.kind().word(),
+                problem.subject().toMap(),
+                listed.since().truncatedTo(ChronoUnit.SECONDS),
+                listed.team(),
+                problem.state().word(),
+                problem.summary(),
+                problem.advice(),
+                "/" + problem.kind().manualPage());
     }
 }

@@ -1,8 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
@@ -18,17 +16,25 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
-import tocsin.integration.Degradation;
 import tocsin.integration.WordingException;
+import tocsin.notify.Delivery.Delivered;
+import tocsin.notify.Delivery.Refused;
+import tocsin.notify.Delivery.TryLater;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth.Line;
+import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.IntegrationResponse;
+import tocsin.server.responses.ReceiverTestResponse;
+import tocsin.server.responses.StepsResponse;
+import tocsin.server.responses.TemplateDataResponse;
+import tocsin.template.TemplateData.AlertFacts;
 import tocsin.template.TemplateData.Facts;
 
-import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,56 +52,34 @@ public final class ReceiversResource {
     @GET
     @Path("receivers")
     public Response list() throws InterruptedException {
-        List<Line> lines = ReceiverHealth.of(outbox);
-        return OutboxJson.answer(pages -> {
-            pages.json().writeStartArray();
-            for (Line line : lines) {
-                write(pages.json(), line);
-            }
-            pages.json().writeEndArray();
-        });
+        return JsonAnswer.of(Lists.transform(ReceiverHealth.of(outbox), ReceiversResource::health));
     }
 
-    private static void write(JsonGenerator json, Line line) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("receiver", line.place().receiver());
-        json.writeStringField("integration", line.place().integration());
-        json.writeNumberField("index", line.place().index());
-        json.writeBooleanField("sendResolved", line.sendResolved());
-        instant(json, "lastSuccess", line.health().lastSuccess());
-        if (line.health().lastFailure().isPresent()) {
-            var failure = line.health().lastFailure().get();
-            json.writeObjectFieldStart("lastError");
-            json.writeStringField("at", failure.at().toString());
-            json.writeStringField("reason", failure.reason());
-            json.writeStringField("error", failure.cause());
-            json.writeEndObject();
-        }
-        json.writeNumberField("attempts", line.health().attempts());
-        json.writeNumberField("failuresInARow", line.health().failures());
-        json.writeNumberField("lastLatencySeconds", line.health().latency().toNanos() / 1e9);
-        json.writeNumberField("queued", line.queued());
-        json.writeNumberField("pending", line.pending());
-        json.writeNumberField("dead", line.dead());
-        json.writeNumberField("oldestSeconds", line.oldest().toNanos() / 1e9);
-        instant(json, "pausedUntil", line.pausedUntil());
-        json.writeArrayFieldStart("degradations");
-        for (Degradation each : line.degradations()) {
-            json.writeStartObject();
-            json.writeStringField("at", each.at().toString());
-            json.writeStringField("cause", each.cause().label());
-            json.writeStringField("error", each.detail());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-    }
-
-    private static void instant(JsonGenerator json, String field, Optional<Instant> at)
-            throws IOException {
-        if (at.isPresent()) {
-            json.writeStringField(field, at.get().toString());
-        }
+    private static IntegrationResponse health(Line line) {
+        return new IntegrationResponse(
+                line.place().receiver(),
+                line.place().integration(),
+                line.place().index(),
+                line.sendResolved(),
+                line.health().lastSuccess(),
+                line.health()
+                        .lastFailure()
+                        .map(last ->
+                                new IntegrationResponse.Failure(
+                                        last.at(), last.reason(), last.cause())),
+                line.health().attempts(),
+                line.health().failures(),
+                line.health().latency().toNanos() / 1e9,
+                line.queued(),
+                line.pending(),
+                line.dead(),
+                line.oldest().toNanos() / 1e9,
+                line.pausedUntil(),
+                Lists.transform(
+                        line.degradations(),
+                        each ->
+                                new IntegrationResponse.Degradation(
+                                        each.at(), each.cause().label(), each.detail())));
     }
 
     /// Whom one receiver, or each, would notify of a new alert.
@@ -107,16 +91,17 @@ public final class ReceiversResource {
         Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
         List<String> names = outbox.receiverNames();
         if (name != null && !names.contains(name)) {
-            throw OutboxJson.refused(404, "there is no receiver \"" + name + "\"");
+            throw JsonAnswer.refused(404, "there is no receiver \"" + name + "\"");
         }
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        var all = new ArrayList<StepsResponse>();
         for (String each : name == null ? names : List.of(name)) {
-            all.addObject()
-                    .put("receiver", each)
-                    .put("discards", outbox.reach().discards(each))
-                    .putPOJO("steps", ReceiverSteps.of(outbox, each, at));
+            all.add(
+                    new StepsResponse(
+                            each,
+                            outbox.reach().discards(each),
+                            ReceiverSteps.of(outbox, each, at)));
         }
-        return SchedulesResource.answer(all);
+        return JsonAnswer.of(all);
     }
 
     /// Tests a receiver whose name does not fit in a path. The Prometheus Operator uses slashes.
@@ -125,7 +110,7 @@ public final class ReceiversResource {
     public Response testNamed(@QueryParam("name") @Nullable String name)
             throws InterruptedException {
         if (name == null) {
-            throw OutboxJson.refused(400, "name: expected the name of a receiver");
+            throw JsonAnswer.refused(400, "name: expected the name of a receiver");
         }
         return test(name);
     }
@@ -137,8 +122,30 @@ public final class ReceiversResource {
         List<Tested> tested =
                 outbox.test(name)
                         .orElseThrow(() ->
-                                OutboxJson.refused(404, "there is no receiver \"" + name + "\""));
-        return OutboxJson.answer(pages -> pages.tested(tested));
+                                JsonAnswer.refused(404, "there is no receiver \"" + name + "\""));
+        return JsonAnswer.of(Lists.transform(tested, ReceiversResource::result));
+    }
+
+    private static ReceiverTestResponse result(Tested tested) {
+        return switch (tested.delivery()) {
+            case Delivered delivered ->
+                    result(tested, "delivered", Optional.empty(), delivered.reply());
+            case TryLater(_, var reason, String cause, _) ->
+                    result(tested, "failed", Optional.of(reason.label()), cause);
+            case Refused(var reason, String cause) ->
+                    result(tested, "refused", Optional.of(reason.label()), cause);
+        };
+    }
+
+    private static ReceiverTestResponse result(
+            Tested tested, String outcome, Optional<String> reason, String detail) {
+        return new ReceiverTestResponse(
+                tested.place().integration(),
+                tested.place().index(),
+                outcome,
+                reason,
+                detail,
+                tested.took().toNanos() / 1e9);
     }
 
     /// The template data of a current or past group, in Alertmanager's format.
@@ -147,10 +154,33 @@ public final class ReceiversResource {
     @RequiresRole(Role.EDITOR)
     public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
         if (group == null || group.isEmpty()) {
-            throw OutboxJson.refused(400, "group: expected a group's key");
+            throw JsonAnswer.refused(400, "group: expected a group's key");
         }
         Facts facts = outbox.facts(group).orElseThrow(() -> unknown(group));
-        return OutboxJson.answer(pages -> pages.facts(facts));
+        return JsonAnswer.of(
+                new TemplateDataResponse(
+                        facts.receiver(),
+                        facts.status(),
+                        Lists.transform(facts.alerts(), ReceiversResource::alert),
+                        facts.reason(),
+                        facts.groupLabels().toMap(),
+                        facts.commonLabels().toMap(),
+                        facts.commonAnnotations().toMap(),
+                        facts.routeLabels().toMap(),
+                        facts.externalUrl()));
+    }
+
+    private static TemplateDataResponse.Alert alert(AlertFacts alert) {
+        return new TemplateDataResponse.Alert(
+                alert.status(),
+                alert.labels().toMap(),
+                alert.annotations().toMap(),
+                alert.startsAt().toOffsetDateTime().toString(),
+                alert.endsAt()
+                        .map(end -> end.toOffsetDateTime().toString())
+                        .orElse("0001-01-01T00:00:00Z"),
+                alert.generatorUrl(),
+                alert.fingerprint());
     }
 
     /// Renders the template in the request body for a group.
@@ -163,10 +193,10 @@ public final class ReceiversResource {
             String template)
             throws InterruptedException {
         if (group == null || group.isEmpty()) {
-            throw OutboxJson.refused(400, "group: expected a group's key");
+            throw JsonAnswer.refused(400, "group: expected a group's key");
         }
         if (type != null && !type.equals("text") && !type.equals("html")) {
-            throw OutboxJson.refused(400, "type: expected text or html, got \"" + type + "\"");
+            throw JsonAnswer.refused(400, "type: expected text or html, got \"" + type + "\"");
         }
         try {
             String text =
@@ -174,11 +204,11 @@ public final class ReceiversResource {
                             .orElseThrow(() -> unknown(group));
             return Response.ok(text, "text/plain; charset=utf-8").build();
         } catch (WordingException e) {
-            throw OutboxJson.refused(422, String.valueOf(e.getMessage()));
+            throw JsonAnswer.refused(422, String.valueOf(e.getMessage()));
         }
     }
 
     private static WebApplicationException unknown(String group) {
-        return OutboxJson.refused(404, "unknown group \"" + group + "\"");
+        return JsonAnswer.refused(404, "unknown group \"" + group + "\"");
     }
 }

@@ -1,10 +1,8 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -13,20 +11,23 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
 
+import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.ListingMemory;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayHtml;
-import tocsin.server.replay.ReplayJson;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.Job;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.server.replay.Replays.State;
+import tocsin.server.responses.ErrorResponse;
+import tocsin.server.responses.ReplayListResponse;
+import tocsin.server.responses.ReplayReportResponse;
+import tocsin.server.responses.ReplayResponse;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -118,7 +119,7 @@ public final class ReplayResource {
             return refused(400, String.valueOf(e.getMessage()));
         }
         return replays.begin(asked)
-                .map(job -> answer(202, status(job)))
+                .map(job -> JsonAnswer.of(202, status(job)))
                 .orElseGet(() -> refused(429, "other replays are waiting; try later"));
     }
 
@@ -139,64 +140,49 @@ public final class ReplayResource {
     }
 
     private static Response refused(int status, String why) {
-        return answer(status, JSON.createObjectNode().put("error", why));
+        return JsonAnswer.of(status, new ErrorResponse(why));
     }
 
-    private static Response answer(int status, JsonNode body) {
-        return Response.status(status)
-                .type(MediaType.APPLICATION_JSON_TYPE)
-                .entity(body + "\n")
-                .build();
+    private static ReplayResponse status(Job job) {
+        return response(job, false);
     }
 
-    private static ObjectNode status(Job job) {
-        ObjectNode status = JSON.createObjectNode().put("id", job.id());
-        status.put("progress", job.progress());
-        return switch (job.state()) {
-            case State.Waiting() -> status.put("state", "waiting");
-            case State.Running() -> status.put("state", "running");
-            case State.Failed(String why) -> status.put("state", "failed").put("error", why);
-            case State.Done(ReplayReport _) -> status.put("state", "done");
-        };
+    private static ReplayResponse response(Job job, boolean withReport) {
+        State state = job.state();
+        String name =
+                switch (state) {
+                    case State.Waiting _ -> "waiting";
+                    case State.Running _ -> "running";
+                    case State.Failed _ -> "failed";
+                    case State.Done _ -> "done";
+                };
+        return new ReplayResponse(
+                job.id(),
+                job.progress(),
+                name,
+                state instanceof State.Failed(String why) ? Optional.of(why) : Optional.empty(),
+                withReport && state instanceof State.Done(ReplayReport report)
+                        ? Optional.of(ReplayReportResponse.of(report))
+                        : Optional.empty());
     }
 
     /// The queued, running and recent replays.
     @GET
     public Response list() {
-        ObjectNode all = JSON.createObjectNode();
-        var list = all.putArray("replays");
-        replays.all(RequestScope.current()).forEach(job -> list.add(status(job)));
-        return answer(200, all);
+        return JsonAnswer.of(
+                new ReplayListResponse(
+                        replays.all(RequestScope.current()).stream()
+                                .map(ReplayResource::status)
+                                .toList()));
     }
 
     /// A replay, with its report when it is done.
     @GET
     @Path("{id}")
     public Response one(@PathParam("id") String id) {
-        Optional<Job> job = replays.find(id, RequestScope.current());
-        if (job.isEmpty()) {
-            return refused(404, "no replay " + id);
-        }
-        ObjectNode status = status(job.get());
-        if (job.get().state() instanceof State.Done(ReplayReport report)) {
-            StreamingOutput streamed =
-                    out -> {
-                        try (JsonGenerator json =
-                                JSON.createGenerator(out)
-                                        .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
-                            json.writeStartObject();
-                            for (var field : status.properties()) {
-                                json.writeObjectField(field.getKey(), field.getValue());
-                            }
-                            json.writeFieldName("report");
-                            ReplayJson.write(json, report);
-                            json.writeEndObject();
-                            json.writeRaw('\n');
-                        }
-                    };
-            return Response.ok(streamed, MediaType.APPLICATION_JSON_TYPE).build();
-        }
-        return answer(200, status);
+        return replays.find(id, RequestScope.current())
+                .map(job -> JsonAnswer.of(response(job, true)))
+                .orElseGet(() -> refused(404, "no replay " + id));
     }
 
     /// The report of a replay as a page.
@@ -207,7 +193,7 @@ public final class ReplayResource {
                 .map(job ->
                         job.state() instanceof State.Done(ReplayReport report)
                                 ? html(report)
-                                : answer(409, status(job)))
+                                : JsonAnswer.of(409, status(job)))
                 .orElseGet(() -> refused(404, "no replay " + id));
     }
 
@@ -223,7 +209,7 @@ public final class ReplayResource {
     public Response cancel(@PathParam("id") String id) {
         Optional<Job> job = replays.find(id, RequestScope.current());
         job.ifPresent(Job::cancel);
-        return job.map(each -> answer(200, status(each)))
+        return job.map(each -> JsonAnswer.of(status(each)))
                 .orElseGet(() -> refused(404, "no replay " + id));
     }
 }

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -28,6 +27,10 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.OverrideResponse;
+import tocsin.server.responses.ScheduleResponse;
+import tocsin.server.responses.ShiftResponse;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -60,19 +63,17 @@ public final class SchedulesResource {
     @GET
     public Response list(@QueryParam("at") @DefaultValue("") String time) {
         Instant at = time("at", time).orElseGet(loop::now);
-        ArrayNode all = JSON.createArrayNode();
-        for (Roster roster : rosters.all()) {
-            if (isVisible(roster)) {
-                ObjectNode json =
-                        all.addObject()
-                                .put("name", roster.schedule().name())
-                                .putPOJO("onCall", List.copyOf(roster.at(at).keySet()))
-                                .putPOJO("next", roster.next(at))
-                                .putPOJO("backup", roster.backup(at));
-                roster.until(at).ifPresent(until -> json.put("until", until.toString()));
-            }
-        }
-        return answer(all);
+        return JsonAnswer.of(
+                rosters.all().stream()
+                        .filter(SchedulesResource::isVisible)
+                        .map(roster ->
+                                new ScheduleResponse(
+                                        roster.schedule().name(),
+                                        List.copyOf(roster.at(at).keySet()),
+                                        roster.next(at),
+                                        roster.backup(at),
+                                        roster.until(at)))
+                        .toList());
     }
 
     @GET
@@ -87,19 +88,20 @@ public final class SchedulesResource {
         if (!to.isAfter(from) || to.isAfter(from.plus(Roster.HORIZON))) {
             throw JsonAnswer.refused(400, "until: must be after since, by at most a year");
         }
-        ArrayNode all = JSON.createArrayNode();
         try {
-            for (Shift shift : roster.shifts(from, to)) {
-                all.addObject()
-                        .put("person", shift.person())
-                        .put("startsAt", shift.startsAt().toString())
-                        .put("endsAt", shift.endsAt().toString())
-                        .put("source", shift.source().name().toLowerCase(Locale.ROOT));
-            }
+            return JsonAnswer.of(
+                    Lists.transform(roster.shifts(from, to), SchedulesResource::shift));
         } catch (IllegalArgumentException e) {
             throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
         }
-        return answer(all);
+    }
+
+    private static ShiftResponse shift(Shift shift) {
+        return new ShiftResponse(
+                shift.person(),
+                shift.startsAt(),
+                shift.endsAt(),
+                shift.source().name().toLowerCase(Locale.ROOT));
     }
 
     @GET
@@ -125,21 +127,22 @@ public final class SchedulesResource {
     @GET
     @Path("{name: .+}/overrides")
     public Response overrides(@PathParam("name") String name) {
-        ArrayNode all = JSON.createArrayNode();
-        for (ShiftOverride each : find(name).overrides()) {
-            if (each.isCurrent(loop.now())) {
-                ObjectNode json =
-                        all.addObject()
-                                .put("id", each.id())
-                                .put("startsAt", each.startsAt().toString())
-                                .put("endsAt", each.endsAt().toString())
-                                .put("comment", each.comment())
-                                .put("createdBy", each.createdBy());
-                each.add().ifPresent(person -> json.put("add", person));
-                each.remove().ifPresent(person -> json.put("remove", person));
-            }
-        }
-        return answer(all);
+        return JsonAnswer.of(
+                find(name).overrides().stream()
+                        .filter(each -> each.isCurrent(loop.now()))
+                        .map(SchedulesResource::override)
+                        .toList());
+    }
+
+    private static OverrideResponse override(ShiftOverride each) {
+        return new OverrideResponse(
+                each.id(),
+                each.startsAt(),
+                each.endsAt(),
+                each.comment(),
+                each.createdBy(),
+                each.add(),
+                each.remove());
     }
 
     @POST
@@ -149,9 +152,7 @@ public final class SchedulesResource {
         try {
             Rosters.Request request = request(JSON.readTree(body));
             String id = LoopCalls.await(loop, () -> rosters.add(roster.schedule(), request));
-            return Response.fromResponse(answer(JSON.createObjectNode().put("id", id)))
-                    .status(201)
-                    .build();
+            return JsonAnswer.of(201, new IdResponse(id));
         } catch (JsonProcessingException e) {
             throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
         } catch (IllegalArgumentException e) {
@@ -168,7 +169,7 @@ public final class SchedulesResource {
         if (!found) {
             throw JsonAnswer.refused(404, "the override " + Quoting.quote(id) + " does not exist");
         }
-        return answer(JSON.createObjectNode().put("id", id));
+        return JsonAnswer.of(new IdResponse(id));
     }
 
     private Rosters.Request request(JsonNode posted) {
@@ -216,9 +217,5 @@ public final class SchedulesResource {
 
     private static boolean isVisible(Roster roster) {
         return roster.schedule().isVisibleTo(RequestScope.current());
-    }
-
-    static Response answer(JsonNode json) {
-        return JsonAnswer.of(out -> JSON.writeValue(out, json));
     }
 }

@@ -1,6 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -12,14 +12,15 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.ShadowResponse;
 import tocsin.server.shadow.GroupNotification;
 import tocsin.server.shadow.Observation;
 import tocsin.server.shadow.ReportQuery;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.ShadowReport;
 
-import java.io.IOException;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,45 +60,29 @@ public final class ShadowResource {
         ShadowReport report =
                 shadow.map(mode -> mode.report(query))
                         .orElseGet(() -> new ShadowReport(List.of(), List.of()));
-        return JsonAnswer.of(json -> write(json, report, query));
-    }
-
-    private void write(JsonGenerator json, ShadowReport report, ReportQuery query)
-            throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("enabled", shadow.isPresent());
-        json.writeArrayFieldStart("warnings");
-        for (String warning : report.warnings()) {
-            json.writeString(warning);
-        }
-        json.writeEndArray();
-        json.writeObjectFieldStart("counts");
+        var counts = new LinkedHashMap<String, Integer>();
         for (ShadowReport.Result result : ShadowReport.Result.values()) {
-            json.writeNumberField(result.label(), report.count(result));
+            counts.put(result.label(), report.count(result));
         }
-        json.writeEndObject();
-        json.writeArrayFieldStart("notifications");
-        for (ShadowReport.Row row : query.select(report)) {
-            write(json, row);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        return JsonAnswer.of(
+                new ShadowResponse(
+                        shadow.isPresent(),
+                        report.warnings(),
+                        counts,
+                        Lists.transform(query.select(report), ShadowResource::notification)));
     }
 
-    private static void write(JsonGenerator json, ShadowReport.Row row) throws IOException {
+    private static ShadowResponse.Notification notification(ShadowReport.Row row) {
         Observation sent = row.notification();
-        json.writeStartObject();
-        json.writeStringField("result", row.result().label());
-        json.writeStringField("at", sent.at().truncatedTo(ChronoUnit.SECONDS).toString());
-        json.writeStringField("receiver", sent.receiver());
-        json.writeStringField("groupKey", sent.groupKey());
-        json.writeNumberField("firing", sent.firing());
-        json.writeNumberField("resolved", sent.resolved());
-        json.writeStringField("exampleAlert", sent.example());
-        if (row.delay().isPresent()) {
-            json.writeNumberField("delaySeconds", row.delay().get().toMillis() / 1000.0);
-        }
-        json.writeStringField("reason", row.reason());
-        json.writeEndObject();
+        return new ShadowResponse.Notification(
+                row.result().label(),
+                sent.at().truncatedTo(ChronoUnit.SECONDS),
+                sent.receiver(),
+                sent.groupKey(),
+                sent.firing(),
+                sent.resolved(),
+                sent.example(),
+                row.delay().map(delay -> delay.toMillis() / 1e3),
+                row.reason());
     }
 }

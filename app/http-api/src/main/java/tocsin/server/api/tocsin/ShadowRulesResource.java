@@ -1,6 +1,6 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -11,16 +11,16 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.ShadowRulesResponse;
 import tocsin.server.shadow.rules.Finding;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
 import tocsin.server.shadow.rules.RulesReport;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
 
 /// `/api/tocsin/v1/shadow/rules`: how the rules compare with those of Prometheus or vmalert.
@@ -42,99 +42,57 @@ public final class ShadowRulesResource {
             throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
         }
         RulesReport report = shadow.report(query);
-        return JsonAnswer.of(json -> write(json, report));
+        return JsonAnswer.of(
+                new ShadowRulesResponse(
+                        report.enabled(),
+                        report.verdict().label(),
+                        report.comparedAt().map(ShadowRulesResource::toSecond),
+                        report.warnings(),
+                        report.notes(),
+                        counts(report::count),
+                        report.causes(),
+                        Lists.transform(report.groups(), ShadowRulesResource::group)));
     }
 
-    private static void write(JsonGenerator json, RulesReport report) throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("enabled", report.enabled());
-        json.writeStringField("verdict", report.verdict().label());
-        write(json, "comparedAt", report.comparedAt());
-        write(json, "warnings", report.warnings());
-        write(json, "notes", report.notes());
-        writeCounts(json, report::count);
-        json.writeArrayFieldStart("causes");
-        for (RulesReport.CauseCount cause : report.causes()) {
-            json.writeStartObject();
-            json.writeStringField("reason", cause.reason());
-            json.writeNumberField("rules", cause.rules());
-            json.writeNumberField("findings", cause.findings());
-            json.writeStringField("rule", cause.rule());
-            json.writeStringField("detail", cause.detail());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("groups");
-        for (RulesReport.Group group : report.groups()) {
-            json.writeStartObject();
-            json.writeStringField("file", group.file());
-            json.writeStringField("name", group.name());
-            json.writeStringField("mode", group.mode().label());
-            json.writeStringField("verdict", group.verdict().label());
-            json.writeArrayFieldStart("rules");
-            for (RulesReport.Rule rule : group.rules()) {
-                write(json, rule);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static ShadowRulesResponse.Group group(RulesReport.Group group) {
+        return new ShadowRulesResponse.Group(
+                group.file(),
+                group.name(),
+                group.mode().label(),
+                group.verdict().label(),
+                Lists.transform(group.rules(), ShadowRulesResource::rule));
     }
 
-    private static void write(JsonGenerator json, RulesReport.Rule rule) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", rule.name());
-        json.writeStringField("type", rule.type());
-        json.writeStringField("verdict", rule.verdict().label());
-        write(json, "comparedSince", Optional.of(rule.since()));
-        writeCounts(json, rule::count);
-        json.writeArrayFieldStart("findings");
-        for (Finding finding : rule.findings()) {
-            write(json, finding);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static ShadowRulesResponse.Rule rule(RulesReport.Rule rule) {
+        return new ShadowRulesResponse.Rule(
+                rule.name(),
+                rule.type(),
+                rule.verdict().label(),
+                toSecond(rule.since()),
+                counts(rule::count),
+                Lists.transform(rule.findings(), ShadowRulesResource::finding));
     }
 
-    private static void write(JsonGenerator json, Finding finding) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("subject", finding.subject().label());
-        json.writeObjectFieldStart("labels");
-        for (int i = 0; i < finding.labels().size(); i++) {
-            json.writeStringField(finding.labels().name(i), finding.labels().value(i));
-        }
-        json.writeEndObject();
-        json.writeStringField("result", finding.result().label());
-        json.writeStringField("reason", finding.cause().reason().label());
-        json.writeStringField("detail", finding.cause().detail());
-        write(json, "since", Optional.of(finding.since()));
-        write(json, "until", finding.until());
-        json.writeEndObject();
+    private static ShadowRulesResponse.Finding finding(Finding finding) {
+        return new ShadowRulesResponse.Finding(
+                finding.subject().label(),
+                finding.labels().toMap(),
+                finding.result().label(),
+                finding.cause().reason().label(),
+                finding.cause().detail(),
+                toSecond(finding.since()),
+                finding.until().map(ShadowRulesResource::toSecond));
     }
 
-    private static void writeCounts(JsonGenerator json, Function<Finding.Result, Integer> count)
-            throws IOException {
-        json.writeObjectFieldStart("counts");
+    private static Map<String, Integer> counts(Function<Finding.Result, Integer> count) {
+        var counts = new LinkedHashMap<String, Integer>();
         for (Finding.Result result : Finding.Result.values()) {
-            json.writeNumberField(result.label(), count.apply(result));
+            counts.put(result.label(), count.apply(result));
         }
-        json.writeEndObject();
+        return counts;
     }
 
-    private static void write(JsonGenerator json, String field, Optional<Instant> time)
-            throws IOException {
-        if (time.isPresent()) {
-            json.writeStringField(field, time.get().truncatedTo(ChronoUnit.SECONDS).toString());
-        }
-    }
-
-    private static void write(JsonGenerator json, String field, List<String> texts)
-            throws IOException {
-        json.writeArrayFieldStart(field);
-        for (String text : texts) {
-            json.writeString(text);
-        }
-        json.writeEndArray();
+    private static Instant toSecond(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
     }
 }

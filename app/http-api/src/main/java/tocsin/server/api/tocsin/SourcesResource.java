@@ -1,20 +1,19 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.config.internal.SourceProblem;
-import tocsin.labels.Labels;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.SourcesResponse;
 import tocsin.server.sources.SourceReport;
 
-import java.io.IOException;
 import java.util.function.Supplier;
 
 /// `/api/tocsin/v1/sources`: the senders of samples. A team has those whose labels are in its
@@ -31,51 +30,25 @@ public final class SourcesResource {
     @GET
     public Response list() {
         SourceReport report = sources.get().within(RequestScope.current());
-        return JsonAnswer.of(json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("sources");
-            for (SourceReport.Source source : report.sources()) {
-                write(json, source);
-            }
-            json.writeEndArray();
-            json.writeArrayFieldStart("problems");
-            for (SourceProblem problem : report.problems()) {
-                json.writeStartObject();
-                json.writeStringField("kind", problem.kind().label());
-                write(json, "example", problem.example());
-                json.writeStringField("detail", problem.text());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        return JsonAnswer.of(
+                new SourcesResponse(
+                        Lists.transform(report.sources(), SourcesResource::source),
+                        Lists.transform(report.problems(), SourcesResource::problem)));
     }
 
-    private static void write(JsonGenerator json, SourceReport.Source source) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", source.name());
-        write(json, "labels", source.labels());
-        json.writeStringField("state", source.state().label());
-        if (source.lastSample().isPresent()) {
-            json.writeStringField("lastSampleAt", source.lastSample().get().toString());
-        }
-        if (source.delay().isPresent()) {
-            json.writeNumberField("delaySeconds", source.delay().get().toMillis() / 1e3);
-        }
-        json.writeNumberField("series", source.series());
-        json.writeArrayFieldStart("ruleFiles");
-        for (String file : source.files()) {
-            json.writeString(file);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static SourcesResponse.Source source(SourceReport.Source source) {
+        return new SourcesResponse.Source(
+                source.name(),
+                source.labels().toMap(),
+                source.state().label(),
+                source.lastSample(),
+                source.delay().map(delay -> delay.toMillis() / 1e3),
+                source.series(),
+                source.files());
     }
 
-    static void write(JsonGenerator json, String field, Labels labels) throws IOException {
-        json.writeObjectFieldStart(field);
-        for (int i = 0; i < labels.size(); i++) {
-            json.writeStringField(labels.name(i), labels.value(i));
-        }
-        json.writeEndObject();
+    private static SourcesResponse.Problem problem(SourceProblem problem) {
+        return new SourcesResponse.Problem(
+                problem.kind().label(), problem.example().toMap(), problem.text());
     }
 }

@@ -3,6 +3,7 @@ package tocsin.server.ui.oncall;
 import tocsin.oncall.internal.Reach;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
+import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Link;
 
 import java.time.Instant;
@@ -11,7 +12,7 @@ import java.util.Optional;
 
 /// Whom a receiver would page now, step by step.
 record ChainView(String name, List<Step> steps) {
-    record Step(ReceiverSteps.Line line) {
+    record Step(StepsResponse.Step line) {
         String href() {
             return link(line.receiver());
         }

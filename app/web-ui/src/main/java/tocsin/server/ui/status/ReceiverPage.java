@@ -24,6 +24,7 @@ import tocsin.server.api.tocsin.ReceiverHealth;
 import tocsin.server.api.tocsin.ReceiverSteps;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
@@ -93,7 +94,7 @@ public final class ReceiverPage {
         }
     }
 
-    record StepRow(ReceiverSteps.Line step) {
+    record StepRow(StepsResponse.Step step) {
         String href() {
             return Link.to("receiver").with("name", step.receiver()).toString();
         }

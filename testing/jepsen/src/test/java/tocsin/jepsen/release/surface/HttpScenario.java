@@ -57,7 +57,7 @@ final class HttpScenario {
 
     /// The routes that need a peer, shadow mode, a login, teams or the configuration API.
     void runOnSecondMember() {
-        member.await(OWN + "/cluster", "inStep", "rulesHash", "\"outdatedGroups\":[\"");
+        member.await(OWN + "/cluster", "inSync", "rulesHash", "\"outdatedGroups\":[\"");
         member.json(
                 "POST " + OWN + "/shadow/webhook",
                 """
@@ -328,7 +328,6 @@ final class HttpScenario {
         member.await("/api/v1/alerts", "keepFiringSince");
         member.await("/api/v1/rules", "keepFiringSince", "lastError");
         member.get("/api/v1/rules?group_limit=1");
-        member.await(OWN + "/rules/ledger", "lastFired", "failedRules", "samplesIn");
         member.await(OWN + "/rules/evaluations", "lastFired", "failedRules", "samplesIn");
         member.await(
                 OWN + "/rules/report",
@@ -341,7 +340,7 @@ final class HttpScenario {
         JsonNode explanation =
                 member.await(
                         OWN + "/explain?fingerprint={fingerprint}",
-                        "lastTold",
+                        "lastNotification",
                         "nextFlush",
                         "\"detail\"");
         member.set("group", encode(explanation.at("/routes/0/groupKey").asText()));
@@ -392,7 +391,11 @@ final class HttpScenario {
                 "timeToResolve",
                 "timeToAcknowledge",
                 "people\":[{");
-        member.await(OWN + "/explain?filter=alertname=Kept", "lastTold", "nextFlush", "\"detail\"");
+        member.await(
+                OWN + "/explain?filter=alertname=Kept",
+                "lastNotification",
+                "nextFlush",
+                "\"detail\"");
         member.get(
                 OWN + "/explain?filter=alertname=Kep",
                 OWN + "/history/events",
