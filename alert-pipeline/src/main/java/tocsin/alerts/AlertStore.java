@@ -90,12 +90,15 @@ public final class AlertStore {
     /// Creates a store with the alerts that the map recovered.
     ///
     /// @param pool interns labels and annotations for as long as the alert is stored
+    ///
+    /// @param first hears of each later change before all other listeners
     public AlertStore(
             ReplicatedMap<AlertKey, Alert> map,
             EventLoop loop,
             String self,
             AlertLimits limits,
-            AlertPool pool) {
+            AlertPool pool,
+            Listener first) {
         this.map = map;
         this.loop = loop;
         this.self = self;
@@ -103,6 +106,7 @@ public final class AlertStore {
         this.pool = pool;
         this.deferredExpiry = new DeferredExpiryWriter(loop, this::persist);
         map.forEach((key, alert) -> set(key, alert));
+        listeners.add(first);
         map.watch(this::changed);
         map.admitFromPeers(this::admitFromPeer);
     }

@@ -50,8 +50,7 @@ public final class Dispatcher implements AlertStore.Listener {
     private final FlushQueue flushes;
     private final MutedGroups muted;
     private final List<Consumer<Alert>> expiryListeners = new ArrayList<>();
-    private Predicate<Flush> admitted = _ -> true;
-    private Function<Alert, Optional<Instant>> heldEnd = _ -> Optional.empty();
+    private final FlushHooks hooks;
     private Route tree;
     private boolean open;
 
@@ -90,13 +89,26 @@ public final class Dispatcher implements AlertStore.Listener {
         boolean isOwed(String groupKey, String receiver, Fingerprint alert);
     }
 
+    /// What the rest of the pipeline adds to a flush.
+    ///
+    /// @param admit a test that each flush must pass, or else it is skipped
+    /// @param heldEnd the real end of an alert whose resolution is held for late samples. If a
+    ///   group has only such alerts, an alert that joins it waits no longer than in a new group
+    /// @param prepare work for each alert of a group before its flush, such as filling caches. It
+    ///   is spread over several tasks, so that a large group does not block the loop
+    public record FlushHooks(
+            Predicate<Flush> admit,
+            Function<Alert, Optional<Instant>> heldEnd,
+            Consumer<Alert> prepare) {}
+
     /// Creates a dispatcher, and groups the alerts that the store already holds.
-    public Dispatcher(Parts parts, Route tree, PrometheusRegistry registry) {
+    public Dispatcher(Parts parts, FlushHooks hooks, Route tree, PrometheusRegistry registry) {
+        this.hooks = hooks;
         this.parts = parts;
         this.tree = tree;
         this.metrics = new DispatchMetrics(registry, groups::size);
         this.joined = new GroupingRecorder(parts.loop(), parts.recorder());
-        this.flushes = new FlushQueue(parts.loop(), this::flushMatched);
+        this.flushes = new FlushQueue(parts.loop(), hooks.prepare(), this::flushMatched);
         this.muted =
                 new MutedGroups(
                         parts.loop(), parts.mutes(), parts.notifications(), this::flushAfterMute);
@@ -109,24 +121,6 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Calls the listener with an expired alert just before each of its groups flushes it.
     public void onExpiry(Consumer<Alert> listener) {
         expiryListeners.add(listener);
-    }
-
-    /// Sets work to do for each alert of a group before its flush, such as filling caches. It is
-    /// spread over several tasks, so that a large group does not block the loop.
-    public void beforeFlush(Consumer<Alert> work) {
-        flushes.matchWith(work);
-    }
-
-    /// Sets a test that each flush must pass. A flush that fails it is skipped.
-    public void flushOnlyIf(Predicate<Flush> test) {
-        admitted = test;
-    }
-
-    /// Sets the function that gives the real end of an alert whose resolution is held for late
-    /// samples. If a group has only such alerts, an alert that joins it waits no longer than in a
-    /// new group.
-    public void findHoldsWith(Function<Alert, Optional<Instant>> end) {
-        heldEnd = end;
     }
 
     /// Starts flushing. Overdue groups are flushed at once, and their intervals count from then.
@@ -284,7 +278,9 @@ public final class Dispatcher implements AlertStore.Listener {
                 }
                 group = begin(route, labels, alert, origin == Origin.POSTED_HERE);
             }
-            if (open && !before.held().contains(id) && group.isNewButForHolds(alert, heldEnd)) {
+            if (open
+                    && !before.held().contains(id)
+                    && group.isNewButForHolds(alert, hooks.heldEnd())) {
                 flushEarly(group, GroupState.firstFlush(route, alert));
             }
             if (group.put(tracked)) {
@@ -502,7 +498,7 @@ public final class Dispatcher implements AlertStore.Listener {
         flushes.add(group, nominal);
     }
 
-    /// Hands a group's alerts to [Notifications], once the work of [#beforeFlush] is done.
+    /// Hands a group's alerts to [Notifications], once the work of [FlushHooks#prepare] is done.
     private void flushMatched(Group group, Instant nominal) {
         if (groups.get(group.id()) != group) {
             return;
@@ -522,7 +518,7 @@ public final class Dispatcher implements AlertStore.Listener {
                         alerts,
                         nominal,
                         group.state().version());
-        if (!admitted.test(flush)) {
+        if (!hooks.admit().test(flush)) {
             return;
         }
         for (Alert alert : group.expired(now)) {

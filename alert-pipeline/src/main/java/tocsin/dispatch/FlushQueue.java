@@ -33,20 +33,18 @@ final class FlushQueue {
     private final BiConsumer<Group, Instant> flush;
     private final Map<Group, Instant> scheduledAt = new HashMap<>();
     private final SequencedMap<List<String>, ArrayDeque<Progress>> queues = new LinkedHashMap<>();
-    private Consumer<Alert> match = _ -> {};
+    private final Consumer<Alert> match;
     private long renewedNanos;
     private long spentNanos;
     private boolean resuming;
 
+    /// @param match gets each alert of a group before its flush
     /// @param flush gets a group and the scheduled time of its flush
-    FlushQueue(EventLoop loop, BiConsumer<Group, Instant> flush) {
+    FlushQueue(EventLoop loop, Consumer<Alert> match, BiConsumer<Group, Instant> flush) {
+        this.match = match;
         this.loop = loop;
         this.flush = flush;
         this.renewedNanos = loop.monotonicNanos();
-    }
-
-    void matchWith(Consumer<Alert> matcher) {
-        match = matcher;
     }
 
     void add(Group group, Instant nominal) {

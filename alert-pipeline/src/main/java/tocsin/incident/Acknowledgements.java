@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.duration.internal.Instants;
+import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.NotificationLog;
@@ -39,10 +40,12 @@ public final class Acknowledgements {
     public Acknowledgements(
             ReplicatedMap<Fingerprint, Acknowledgement> map,
             EventLoop loop,
-            Function<Fingerprint, @Nullable Alert> alerts) {
+            Function<Fingerprint, @Nullable Alert> alerts,
+            Recorder history) {
         this.map = map;
         this.loop = loop;
         this.alerts = alerts;
+        listen((alert, ack) -> history.add(ack.event(alert, ack.at())));
     }
 
     /// Adds a listener for local and replicated changes.

@@ -12,7 +12,7 @@ import tocsin.oncall.internal.Deliveries;
 import tocsin.oncall.internal.GroupFlush;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Reach;
-import tocsin.oncall.internal.StepPages;
+import tocsin.oncall.internal.Rosters;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms.Escalation;
 import tocsin.replica.ReplicatedMap;
@@ -52,12 +52,17 @@ public final class Escalations {
     private final Set<Fingerprint> changedAlerts = new HashSet<>();
     private final Set<String> changedSchedules = new HashSet<>();
     private OutboxTerms terms = OutboxTerms.DEFAULT;
-    private volatile Reach reach = Reach.NONE;
+    private volatile Reach reach;
     private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
     private @Nullable Consumer<String> flush;
 
     /// One time at which a receiver is due, for the alerts that have one start.
     private record Due(Instant start, String receiver, Instant at) {}
+
+    /// Gets the alerts of a group whose timers were stopped.
+    public interface Stopped {
+        void accept(String group, String receiver, List<Alert> alerts);
+    }
 
     /// What this member has flushed for an incident, and when it will look again.
     private static final class Watch {
@@ -73,12 +78,18 @@ public final class Escalations {
 
     /// Escalations over the map of this member.
     public Escalations(
-            ReplicatedMap<IncidentKey, Incident> map, Acknowledgements acks, EventLoop loop) {
+            ReplicatedMap<IncidentKey, Incident> map,
+            Acknowledgements acks,
+            Rosters rosters,
+            Reach reach,
+            EventLoop loop) {
+        this.reach = reach;
 
         this.acks = acks;
         this.loop = loop;
         this.timers = new StepTimers(map, acks, loop, this::arm);
         acks.listen((alert, _) -> note(changedAlerts, alert));
+        rosters.listen(schedule -> note(changedSchedules, schedule));
     }
 
     /// Starts the timers.
@@ -97,112 +108,106 @@ public final class Escalations {
         armAll();
     }
 
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
-    ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(new Pages());
+    /// Replaces the configuration. The delivery policies must be replaced next.
+    public void use(Reach newReach) {
+        reach = newReach;
     }
 
-    private final class Pages implements StepPages {
-        @Override
-        public void use(Reach newReach) {
-            reach = newReach;
-        }
+    /// The configuration in force. Thread-safe.
+    public Reach reach() {
+        return reach;
+    }
 
-        @Override
-        public Reach reach() {
-            return reach;
-        }
+    /// Sets how the notifications of each group have gone.
+    public void follow(Function<String, Deliveries> byGroup) {
+        deliveries = byGroup;
+    }
 
-        @Override
-        public void follow(Function<String, Deliveries> byGroup) {
-            deliveries = byGroup;
-        }
+    /// Starts, passes on and stops the timers of a group's alerts. The caller sends the pages that
+    /// are due at once.
+    public void flushed(GroupFlush flushed) {
+        var key = new IncidentKey(flushed.group(), flushed.receiver());
+        timers.flushed(flushed)
+                .ifPresent(start ->
+                        watches.computeIfAbsent(key, _ -> new Watch())
+                                .flushed
+                                .addAll(due(start, pages(key, start), loop.now())));
+        refused(key);
+    }
 
-        @Override
-        public void flushed(GroupFlush flushed) {
-            var key = new IncidentKey(flushed.group(), flushed.receiver());
-            timers.flushed(flushed)
-                    .ifPresent(start ->
-                            watches.computeIfAbsent(key, _ -> new Watch())
-                                    .flushed
-                                    .addAll(due(start, pages(key, start), loop.now())));
-            refused(key);
-        }
-
-        @Override
-        public void stop(Predicate<Alert> isMuted, Stopped listener) {
-            for (IncidentKey key : List.copyOf(watches.keySet())) {
-                List<Alert> muted = firing(key).filter(isMuted).toList();
-                if (!muted.isEmpty()) {
-                    timers.stop(
-                            key,
-                            muted.stream().map(Alert::fingerprint).collect(Collectors.toSet()));
-                    listener.accept(key.group(), key.receiver(), muted);
-                }
+    /// Stops the timers of muted alerts between flushes, and reports them.
+    public void stop(Predicate<Alert> isMuted, Stopped listener) {
+        for (IncidentKey key : List.copyOf(watches.keySet())) {
+            List<Alert> muted = firing(key).filter(isMuted).toList();
+            if (!muted.isEmpty()) {
+                timers.stop(
+                        key, muted.stream().map(Alert::fingerprint).collect(Collectors.toSet()));
+                listener.accept(key.group(), key.receiver(), muted);
             }
         }
+    }
 
-        @Override
-        public void forEachGroup(BiConsumer<String, String> action) {
-            timers.forEachGroup(key -> action.accept(key.group(), key.receiver()));
-        }
+    /// Calls back with the key and the receiver of each group that has timers.
+    public void forEachGroup(BiConsumer<String, String> action) {
+        timers.forEachGroup(key -> action.accept(key.group(), key.receiver()));
+    }
 
-        @Override
-        public Optional<Instant> earlierAcknowledgement(Alert alert) {
-            return acks.ofEarlierIncident(alert).map(Acknowledgement::at);
-        }
+    /// When an earlier incident of the alert was acknowledged, unless that acknowledgement has
+    /// ended.
+    public Optional<Instant> earlierAcknowledgement(Alert alert) {
+        return acks.ofEarlierIncident(alert).map(Acknowledgement::at);
+    }
 
-        @Override
-        public void restart(
-                String group, String receiver, List<NewIncident> incidents, Instant at) {
-            var key = new IncidentKey(group, receiver);
-            Map<Fingerprint, Instant> since = timers.since(key);
-            var old = new HashSet<Fingerprint>();
-            for (NewIncident each : incidents) {
-                Fingerprint id = each.alert().fingerprint();
-                acks.endIfGivenBy(id, each.boundary(), at);
-                if (!since.getOrDefault(id, Instant.MAX).isAfter(each.boundary())) {
-                    old.add(id);
-                }
+    /// Removes the timers of the incidents before these, and ends their acknowledgements at a time.
+    public void restart(String group, String receiver, List<NewIncident> incidents, Instant at) {
+        var key = new IncidentKey(group, receiver);
+        Map<Fingerprint, Instant> since = timers.since(key);
+        var old = new HashSet<Fingerprint>();
+        for (NewIncident each : incidents) {
+            Fingerprint id = each.alert().fingerprint();
+            acks.endIfGivenBy(id, each.boundary(), at);
+            if (!since.getOrDefault(id, Instant.MAX).isAfter(each.boundary())) {
+                old.add(id);
             }
-            timers.stop(key, old);
         }
+        timers.stop(key, old);
+    }
 
-        @Override
-        public Chain chain(String group, String receiver, Instant start) {
-            return Escalations.this.chain(new IncidentKey(group, receiver), start);
-        }
+    /// The chain of a group's alerts that have this start.
+    public Chain chain(String group, String receiver, Instant start) {
+        return chain(new IncidentKey(group, receiver), start);
+    }
 
-        @Override
-        public Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup) {
-            var failed = new HashMap<String, Set<Alert>>();
-            watches.forEach((key, watch) -> {
-                if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
-                    firing(key)
-                            .filter(alert ->
-                                    start(key, alert.fingerprint())
-                                            .filter(watch.failed::contains)
-                                            .isPresent())
-                            .forEach(alert ->
-                                    failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>())
-                                            .add(alert));
-                }
-            });
-            return failed;
-        }
+    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+    ///
+    /// @param hasGroup whether a group key and receiver still have a route
+    public Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup) {
+        var failed = new HashMap<String, Set<Alert>>();
+        watches.forEach((key, watch) -> {
+            if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
+                firing(key)
+                        .filter(alert ->
+                                start(key, alert.fingerprint())
+                                        .filter(watch.failed::contains)
+                                        .isPresent())
+                        .forEach(alert ->
+                                failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>())
+                                        .add(alert));
+            }
+        });
+        return failed;
+    }
 
-        private Stream<Alert> firing(IncidentKey key) {
-            return timers.since(key).keySet().stream()
-                    .flatMap(id -> acks.alert(id).stream())
-                    .filter(alert -> !alert.isResolved(loop.now()));
-        }
+    private Stream<Alert> firing(IncidentKey key) {
+        return timers.since(key).keySet().stream()
+                .flatMap(id -> acks.alert(id).stream())
+                .filter(alert -> !alert.isResolved(loop.now()));
+    }
 
-        @Override
-        public Function<Alert, List<Page>> duePages(String group, String receiver) {
-            return Escalations.this.duePages(new IncidentKey(group, receiver));
-        }
+    /// Gives the pages that are due for an alert, latest first. The function is valid for one task
+    /// of the loop.
+    public Function<Alert, List<Page>> duePages(String group, String receiver) {
+        return duePages(new IncidentKey(group, receiver));
     }
 
     /// The steps of a receiver to other fixed receivers, earliest first.
@@ -220,31 +225,6 @@ public final class Escalations {
     /// The other receivers that the steps of a receiver can notify, with their fallbacks.
     public Set<String> receivers(String receiver) {
         return escalates(receiver) ? reach.others(receiver) : Set.of();
-    }
-
-    /// Starts the escalations of a flush's unmuted alerts, and ends those of resolved ones. The
-    /// caller sends the pages that are due at once.
-    ///
-    /// @param scheduled the scheduled time of the flush
-    /// @param refresh how often to rewrite an unchanged entry, so that it does not expire
-    public void flushed(
-            IncidentKey key, Set<Fingerprint> firing, Instant scheduled, Duration refresh) {
-        for (Fingerprint id : firing) {
-            acks.alert(id)
-                    .flatMap(acks::ofEarlierIncident)
-                    .ifPresent(ack -> acks.endIfGivenBy(id, ack.at(), loop.now()));
-        }
-        new Pages()
-                .flushed(
-                        new GroupFlush(
-                                key.group(),
-                                key.receiver(),
-                                firing,
-                                Set.of(),
-                                scheduled,
-                                Duration.ZERO,
-                                refresh,
-                                (_, _) -> true));
     }
 
     /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
@@ -358,11 +338,6 @@ public final class Escalations {
                                                 .filter(due -> !now.isBefore(due))
                                                 .isPresent()))
                 .toList();
-    }
-
-    /// Reports that other people may be on call for a schedule.
-    public void scheduleChanged(String name) {
-        note(changedSchedules, name);
     }
 
     /// Reports that a delivery of a group has failed or recovered, which may move its later pages.

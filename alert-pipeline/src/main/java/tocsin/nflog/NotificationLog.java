@@ -9,10 +9,8 @@ import tocsin.replica.WriteResult;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,26 +43,21 @@ public final class NotificationLog {
     private final EventLoop loop;
     private final Duration retention;
     private final IntConsumer onDropped;
-    private final List<BiConsumer<LogKey, LogEntry>> listeners = new ArrayList<>();
 
     /// The entries with concurrent versions. Callers ask for an entry once for each of its alerts.
     private final Map<LogKey, LogEntry> combined = new HashMap<>();
 
     /// Creates a log that keeps entries for `retention`, and longer while they have unresolved
     /// alerts.
-    public NotificationLog(
-            ReplicatedMap<LogKey, SharedEntry> map, EventLoop loop, Duration retention) {
-        this(map, loop, retention, _ -> {});
-    }
-
-    /// Creates a log that reports lost resolutions.
     ///
     /// @param onDropped gets the number of alerts that an entry had no room to carry over
+    /// @param listener gets the local and replicated entries that contain something new
     public NotificationLog(
             ReplicatedMap<LogKey, SharedEntry> map,
             EventLoop loop,
             Duration retention,
-            IntConsumer onDropped) {
+            IntConsumer onDropped,
+            BiConsumer<LogKey, LogEntry> listener) {
         this.onDropped = onDropped;
         this.map = map;
         this.loop = loop;
@@ -76,12 +69,7 @@ public final class NotificationLog {
                                 before.map(SharedEntry::together)
                                         .filter(entry::addsNothingTo)
                                         .isEmpty())
-                        .ifPresent(entry -> listeners.forEach(each -> each.accept(key, entry))));
-    }
-
-    /// Adds a listener for local and replicated entries that contain something new.
-    public void listen(BiConsumer<LogKey, LogEntry> listener) {
-        listeners.add(listener);
+                        .ifPresent(entry -> listener.accept(key, entry)));
     }
 
     /// The last notification, unless it has expired.

@@ -63,10 +63,9 @@ final class DeferredMail {
                     .labelNames("outcome")
                     .build();
     private final Map<LogKey, Waiting> waiting = new LinkedHashMap<>();
-    private Optional<Storage> storage = Optional.empty();
+    private final ReplicatedMap<LogKey, Notification> map;
+    private final Codec<Notification> codec;
     private long bytes;
-
-    private record Storage(ReplicatedMap<LogKey, Notification> map, Codec<Notification> codec) {}
 
     /// A mail as it was first sent, and those who lack it.
     record Waiting(Notification mail, List<String> recipients, int bytes) {
@@ -78,16 +77,14 @@ final class DeferredMail {
         }
     }
 
-    DeferredMail(Peers peers) {
-        this.peers = peers;
-    }
-
-    /// Without a map, no recipient is retried.
-    void keepIn(
+    DeferredMail(
+            Peers peers,
             ReplicatedMap<LogKey, Notification> map,
             Codec<Notification> codec,
             PrometheusRegistry registry) {
-        storage = Optional.of(new Storage(map, codec));
+        this.peers = peers;
+        this.map = map;
+        this.codec = codec;
         registry.register(outcomes);
         List.of("delivered", "replaced", "failed").forEach(outcomes::initLabelValues);
         map.forEach((key, value) -> changed(key, Optional.of(value)));
@@ -121,7 +118,7 @@ final class DeferredMail {
         if (found == null) {
             return Optional.empty();
         }
-        String writer = map().versioned(key).orElseThrow().stamp().member();
+        String writer = map.versioned(key).orElseThrow().stamp().member();
         boolean isOwn =
                 peers.live().contains(writer)
                         ? writer.equals(peers.self())
@@ -132,7 +129,7 @@ final class DeferredMail {
     /// Keeps a delivered mail for the recipients that were deferred, and returns whether any will
     /// be retried.
     boolean add(LogKey key, Notification mail, List<String> deferred) {
-        if (deferred.isEmpty() || storage.isEmpty()) {
+        if (deferred.isEmpty()) {
             return false;
         }
         int size = sizeOf(mail);
@@ -143,7 +140,7 @@ final class DeferredMail {
                     "there is no room to keep it for a retry");
             return false;
         }
-        map().put(key, addressed(mail, deferred));
+        map.put(key, addressed(mail, deferred));
         return true;
     }
 
@@ -151,7 +148,7 @@ final class DeferredMail {
     CompletionStage<WriteResult> retried(LogKey key, Waiting sent, List<String> stillDeferred) {
         return stillDeferred.isEmpty()
                 ? end(key, sent, "delivered")
-                : map().write(key, addressed(sent.mail(), stillDeferred));
+                : map.write(key, addressed(sent.mail(), stillDeferred));
     }
 
     /// Forgets the waiting mail, because a newer one goes to all recipients.
@@ -170,15 +167,11 @@ final class DeferredMail {
 
     private CompletionStage<WriteResult> end(LogKey key, Waiting ended, String outcome) {
         outcomes.labelValues(outcome).inc();
-        return map().write(key, addressed(ended.mail().with(List.of()), List.of()));
-    }
-
-    private ReplicatedMap<LogKey, Notification> map() {
-        return storage.orElseThrow().map();
+        return map.write(key, addressed(ended.mail().with(List.of()), List.of()));
     }
 
     private int sizeOf(Notification mail) {
-        return storage.orElseThrow().codec().encode(mail).length;
+        return codec.encode(mail).length;
     }
 
     private static Notification addressed(Notification sent, List<String> recipients) {

@@ -18,7 +18,6 @@ import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
-import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.replica.Stamp;
@@ -46,7 +45,6 @@ record DeliveryStore(
         DeferredMail deferred,
         SendLeases leases,
         Escalations escalations,
-        StepPages steps,
         Function<Fingerprint, @Nullable Alert> alerts,
         Duration alertRetention) {
     /// The notification log entry with the alerts in doubt.

@@ -49,7 +49,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                         .filter(alert ->
                                 !firing.contains(alert.fingerprint()) && isMuted(alert, flush))
                         .toList();
-        store.steps()
+        store.escalations()
                 .flushed(
                         new GroupFlush(
                                 flush.key(),
@@ -65,7 +65,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
 
     /// Stops the steps of silenced alerts, since a short silence can end before the next flush.
     void stop(Predicate<Alert> isSilenced) {
-        store.steps()
+        store.escalations()
                 .stop(
                         isSilenced,
                         (group, receiver, alerts) ->
@@ -83,7 +83,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
             return;
         }
         var paged = new ArrayList<>(targets.escalations(group, route.receiver()));
-        if (store.steps().reach().isFirstStep(route.receiver())) {
+        if (store.escalations().reach().isFirstStep(route.receiver())) {
             paged.addAll(targets.primaries(group, route.receiver()));
         }
         for (DeliveryTarget target : paged) {
@@ -142,8 +142,8 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
     /// @param hasGroup whether a route leads to a group key and receiver
     Map<String, Set<Alert>> failed(
             Collection<LogKey> undelivered, BiPredicate<String, String> hasGroup) {
-        Map<String, Set<Alert>> failed = store.steps().failed(hasGroup);
-        Reach reach = store.steps().reach();
+        Map<String, Set<Alert>> failed = store.escalations().failed(hasGroup);
+        Reach reach = store.escalations().reach();
         undelivered.stream()
                 .filter(key ->
                         reach.fallback(key.receiver()).isPresent()
@@ -153,7 +153,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                         store
                                 .undelivered(key)
                                 .filter(entry ->
-                                        store.steps()
+                                        store.escalations()
                                                 .chain(key.group(), key.receiver(), entry.since())
                                                 .hasFailed())
                                 .stream()

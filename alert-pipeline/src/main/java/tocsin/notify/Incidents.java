@@ -59,7 +59,7 @@ final class Incidents {
         store.log()
                 .forEachUnresolved(
                         key -> withoutGroup.add(new IncidentKey(key.group(), key.receiver())));
-        store.steps()
+        store.escalations()
                 .forEachGroup(
                         (group, receiver) -> withoutGroup.add(new IncidentKey(group, receiver)));
         withoutGroup.removeIf(key -> hasGroup.test(key.group(), key.receiver()));
@@ -73,7 +73,7 @@ final class Incidents {
                 withoutGroup.remove(new IncidentKey(flush.key(), flush.route().receiver()));
         for (Alert alert : flush.alerts()) {
             Instant start = Instants.earlier(alert.startsAt(), alert.updatedAt());
-            Optional<Instant> acknowledged = store.steps().earlierAcknowledgement(alert);
+            Optional<Instant> acknowledged = store.escalations().earlierAcknowledgement(alert);
             if (acknowledged.isPresent()) {
                 found.add(
                         new NewIncident(
@@ -101,7 +101,7 @@ final class Incidents {
         var sentAgain = new HashSet<Fingerprint>();
         byGroup.forEach((group, ofGroup) -> {
             String receiver = group.route().receiver();
-            store.steps().restart(group.key(), receiver, ofGroup, at);
+            store.escalations().restart(group.key(), receiver, ofGroup, at);
             for (DeliveryTarget target : targets.all(group.key(), receiver)) {
                 sentAgain.addAll(resetLog(target.key(), group.route(), ofGroup));
             }

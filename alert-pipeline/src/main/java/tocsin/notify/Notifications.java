@@ -23,9 +23,7 @@ import tocsin.notify.delivery.DeliveryMachine;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
-import tocsin.notify.internal.DeliveryControl;
 import tocsin.notify.plan.Plan;
-import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxTerms;
@@ -36,9 +34,9 @@ import tocsin.quota.Quotas;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.receipt.internal.Receipt;
 import tocsin.receipt.internal.Replies;
-import tocsin.replica.MapSchema;
+import tocsin.receipt.internal.Ticket;
+import tocsin.replica.Codec;
 import tocsin.replica.ReplicatedMap;
-import tocsin.replica.Replication;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -78,6 +76,9 @@ public final class Notifications {
     private final Sender sender;
     private final DestinationQueues queues;
     private final TeamRates<DeliveryRunner> teamRates;
+    private final MissedCalls missedCalls;
+    private final ReceiptPoller poller;
+    private final Hooks hooks;
     private final OrphanSweeper orphans;
     private final DeliveryEventRecorder recorder;
     private final DeliveryRunner.Owner owner = new RunnerOwner();
@@ -85,20 +86,18 @@ public final class Notifications {
     private final List<DeliveryListener> listeners = new ArrayList<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private Function<String, List<Route>> liveRoutes = _ -> List.of();
-    private Consumer<Letters.Entry> reviver = _ -> {};
-    private Function<Alert, Instant> resolutionHold = _ -> Instant.MIN;
     private InheritedLog inherited = (_, _) -> Optional.empty();
-    private Optional<ReceiptPoller> poller = Optional.empty();
-    private Optional<MissedCalls> missedCalls = Optional.empty();
 
     private boolean shuttingDown;
 
     /// The configuration, which a reload replaces.
     ///
     /// @param receivers by name
+    /// @param used the receivers that a route, a step or a schedule names
     public record Rules(
             Muting muting,
             Map<String, Receiver> receivers,
+            Set<String> used,
             RouteLabels routeLabels,
             OutboxTerms outbox) {}
 
@@ -108,6 +107,8 @@ public final class Notifications {
     /// @param alerts the newest known version of an alert
     /// @param claims the replicated leases, with which one member at a time sends to a target
     /// @param letters the outbox
+    /// @param deferred the mail that some recipients still lack
+    /// @param deferredCodec gives the stored size of such a mail
     /// @param remembered how long resolved alerts are kept
     /// @param chance the source of backoff jitter
     /// @param peerStep `--cluster.peer-timeout`
@@ -119,6 +120,9 @@ public final class Notifications {
             ReplicatedMap<LogKey, Claim> claims,
             Letters letters,
             Pauses pauses,
+            ReplicatedMap<LogKey, Notification> deferred,
+            Codec<Notification> deferredCodec,
+            Replies replies,
             Escalations escalations,
             Recorder recorder,
             Function<Fingerprint, @Nullable Alert> alerts,
@@ -126,13 +130,24 @@ public final class Notifications {
             RandomGenerator chance,
             Duration peerStep) {}
 
-    /// Creates an instance without receivers; see [#use].
-    public Notifications(Parts parts, PrometheusRegistry registry) {
-        this(parts, registry, false);
-    }
+    /// What delivery asks of the rest of the pipeline.
+    ///
+    /// @param revive flushes a group whose outbox entry is retried manually
+    /// @param resolutionHeldUntil until when an alert's resolved notification waits, while this
+    ///   member has no majority
+    public record Hooks(
+            Consumer<Letters.Entry> revive,
+            Function<Alert, Instant> resolutionHeldUntil,
+            Predicate<Alert> isSilenced) {}
 
-    /// Creates an instance whose metrics may have the label `receiver_name`.
-    public Notifications(Parts parts, PrometheusRegistry registry, boolean receiverNameInMetrics) {
+    /// @param receiverNameInMetrics whether metrics have the label `receiver_name`
+    public Notifications(
+            Parts parts,
+            Hooks hooks,
+            Rules rules,
+            PrometheusRegistry registry,
+            boolean receiverNameInMetrics) {
+        this.hooks = hooks;
         this.loop = parts.loop();
         this.peers = parts.peers();
         this.random = parts.chance();
@@ -150,16 +165,15 @@ public final class Notifications {
                         loop,
                         parts.log(),
                         parts.letters(),
-                        new DeferredMail(peers),
+                        new DeferredMail(peers, parts.deferred(), parts.deferredCodec(), registry),
                         leases,
                         parts.escalations(),
-                        parts.escalations().unwrap(StepPages.class),
                         parts.alerts(),
                         parts.remembered());
-        this.targets = new TargetResolver(store, this::pendingSince);
+        this.targets = new TargetResolver(store, rules, this::pendingSince);
         this.incidents = new Incidents(store, targets, parts.recorder());
         leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
-        store.steps()
+        store.escalations()
                 .follow(group ->
                         new GroupDeliveries(
                                 group,
@@ -175,8 +189,17 @@ public final class Notifications {
                         mailbox,
                         metrics,
                         parts.letters().metrics(),
-                        (place, ticket, sent, at) ->
-                                poller.ifPresent(found -> found.accepted(place, ticket, sent, at)));
+                        this::accepted);
+        this.missedCalls =
+                new MissedCalls(
+                        parts.replies().receipts(),
+                        store,
+                        targets,
+                        group -> liveRoutes.apply(group),
+                        hooks.revive());
+        var alarms = new Alarms(store, targets, peers, hooks.isSilenced());
+        this.poller =
+                new ReceiptPoller(parts.replies(), alarms, missedCalls, sender, peers, targets);
         this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
         leases.rankLast(key -> queues.of(key).map(DestinationState::last).orElse(Set.of()));
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
@@ -193,9 +216,13 @@ public final class Notifications {
             orphans.watch(key);
             post(key, new DeliveryEvent.Changed());
         });
-        parts.log().listen(this::logChanged);
         parts.letters().listen(this::entryChanged);
         peers.watch(() -> loop.surely(() -> postAll(new DeliveryEvent.Changed())));
+        use(rules, () -> {});
+    }
+
+    private void accepted(Place place, Ticket ticket, List<Notification> sent, Instant at) {
+        poller.accepted(place, ticket, sent, at);
     }
 
     /// Sets the routing tree.
@@ -206,70 +233,41 @@ public final class Notifications {
         liveRoutes = groups;
     }
 
-    /// Returns an interface of an `internal` package, for the other parts of Tocsin.
-    ///
-    /// @throws ClassCastException if there is none of this type
-    public <T> T unwrap(Class<T> type) {
-        return type.cast(new Control());
+    /// Whether some recipients lack the last notification, which others have.
+    public boolean hasDeferredRecipients(LogKey key) {
+        return store.deferred().isWaiting(key);
     }
 
-    private final class Control implements DeliveryControl {
-        @Override
-        public StepPages steps() {
-            return store.steps();
-        }
+    /// Has these alerts notified again at their next flush, from the first step.
+    public void begin(List<NewIncident> found) {
+        mailbox.execute(() -> incidents.begin(found, loop.now()));
+    }
 
-        @Override
-        public void follow(Replies replies, Predicate<Alert> isSilenced) {
-            var alarms = new Alarms(store, targets, peers, isSilenced);
-            var missed =
-                    new MissedCalls(
-                            replies.receipts(),
-                            store,
-                            targets,
-                            group -> liveRoutes.apply(group),
-                            entry -> reviver.accept(entry));
-            missedCalls = Optional.of(missed);
-            poller =
-                    Optional.of(new ReceiptPoller(replies, alarms, missed, sender, peers, targets));
-        }
+    /// The log entries of a group, with those of its fallback and its steps.
+    public List<LogEntry> lastNotifications(String group, String receiver) {
+        return targets.all(group, receiver).stream()
+                .flatMap(target -> store.log().last(target.key()).stream())
+                .toList();
+    }
 
-        @Override
-        public boolean hasDeferredRecipients(LogKey key) {
-            return store.deferred().isWaiting(key);
-        }
+    /// Stops the steps of the alerts that are silenced.
+    public void stopSilenced() {
+        mailbox.execute(() -> targets.escalating().stop(hooks.isSilenced()));
+    }
 
-        @Override
-        public void begin(List<NewIncident> found) {
-            mailbox.execute(() -> incidents.begin(found, loop.now()));
-        }
-
-        @Override
-        public List<LogEntry> lastNotifications(String group, String receiver) {
-            return targets.all(group, receiver).stream()
-                    .flatMap(target -> store.log().last(target.key()).stream())
-                    .toList();
-        }
-
-        @Override
-        public void stopSilenced(Predicate<Alert> isSilenced) {
-            mailbox.execute(() -> targets.escalating().stop(isSilenced));
-        }
-
-        @Override
-        public Map<String, Set<Alert>> failedPages() {
-            return targets.escalating().failed(runners.keySet(), Notifications.this::hasOwnGroup);
-        }
+    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+    public Map<String, Set<Alert>> failedPages() {
+        return targets.escalating().failed(runners.keySet(), this::hasOwnGroup);
     }
 
     /// Whether a provider has reported that a call or message, which it had accepted, reached
     /// nobody.
     private boolean reachedNobody(LogKey key, Instant since) {
-        return poller.isPresent() && poller.get().receipts().hasFailed(key, since);
+        return poller.receipts().hasFailed(key, since);
     }
 
-    private void receiptChanged(ReceiptPoller following, Receipt receipt) {
-        following.follow(receipt);
+    private void receiptChanged(Receipt receipt) {
+        poller.follow(receipt);
         if (receipt.state().failure().isPresent()) {
             receipt.groups().keySet().forEach(this::checkSteps);
         }
@@ -282,15 +280,6 @@ public final class Notifications {
                 .apply(group)
                 .forEach(route ->
                         store.escalations().refused(new IncidentKey(group, route.receiver())));
-    }
-
-    /// Turns on retries for the recipients of a mail whom the server has deferred. They are kept in
-    /// a replicated map with this schema.
-    public void retryDeferred(
-            Replication replication,
-            MapSchema<LogKey, Notification> schema,
-            PrometheusRegistry registry) {
-        store.deferred().keepIn(replication.open(schema, loop), schema.values(), registry);
     }
 
     /// Takes up the deferred mail of an earlier process, or of a peer that is gone.
@@ -317,8 +306,7 @@ public final class Notifications {
         orphans.open();
         mailbox.execute(this::resumeDeferred);
         peers.watch(() -> loop.surely(() -> mailbox.execute(this::resumeDeferred)));
-        poller.ifPresent(
-                found -> found.receipts().listen(receipt -> receiptChanged(found, receipt)));
+        poller.receipts().listen(this::receiptChanged);
     }
 
     /// Starts no further send. Completes on the loop once the sends in flight are recorded, so that
@@ -334,27 +322,6 @@ public final class Notifications {
         if (shuttingDown && runners.isEmpty()) {
             drained.complete(null);
         }
-    }
-
-    /// Initializes the metric series of these integrations.
-    public void expect(List<String> integrations) {
-        integrations.forEach(metrics::expect);
-    }
-
-    /// Initializes the metric series of a receiver's integrations.
-    public void expectReceiver(Receiver receiver) {
-        receiver.integrations().forEach(each -> metrics.expect(each.name(), receiver.name()));
-    }
-
-    /// Sets the callback that flushes a group when its outbox entry is retried manually.
-    public void revive(Consumer<Letters.Entry> by) {
-        reviver = by;
-    }
-
-    /// Sets the function that gives the time until which an alert's resolved notification waits,
-    /// while this member has no majority.
-    public void holdResolutions(Function<Alert, Instant> until) {
-        resolutionHold = until;
     }
 
     /// Sets a log of notifications that another program, such as Alertmanager, has sent. They are
@@ -399,14 +366,15 @@ public final class Notifications {
         listeners.add(listener);
     }
 
-    /// Replaces the configuration. Pending deliveries continue under it, unless their integration
-    /// was removed.
-    public void use(Rules newRules) {
-        use(newRules, () -> {});
-    }
-
     /// Replaces the configuration and runs `regroup`. No delivery sees the state between the two.
+    /// Pending deliveries continue under it, unless their integration was removed.
     public void use(Rules newRules, Runnable regroup) {
+        for (Receiver receiver : newRules.receivers().values()) {
+            if (newRules.used().contains(receiver.name())) {
+                receiver.integrations()
+                        .forEach(each -> metrics.expect(each.name(), receiver.name()));
+            }
+        }
         mailbox.execute(() -> {
             targets.use(newRules);
             store.escalations().use(newRules.outbox());
@@ -573,7 +541,7 @@ public final class Notifications {
     }
 
     /// Applies a change of the notification log, which has the last notification of each target.
-    private void logChanged(LogKey key, LogEntry entry) {
+    public void logChanged(LogKey key, LogEntry entry) {
         orphans.watch(key);
         String writer = store.log().writer(key);
         if (!writer.equals(peers.self())) {
@@ -614,7 +582,7 @@ public final class Notifications {
         if (runners.containsKey(key)) {
             post(key, new DeliveryEvent.ManualRetry());
         } else {
-            reviver.accept(new Letters.Entry(key, entry));
+            hooks.revive().accept(new Letters.Entry(key, entry));
             orphans.check(key);
         }
     }
@@ -633,7 +601,7 @@ public final class Notifications {
 
     /// Since when a target has had an undelivered notification, on this member or in the outbox.
     private Optional<Instant> pendingSince(LogKey key) {
-        Optional<Instant> missed = missedCalls.flatMap(calls -> calls.since(key));
+        Optional<Instant> missed = missedCalls.since(key);
         if (missed.isPresent()) {
             return missed;
         }
@@ -762,7 +730,7 @@ public final class Notifications {
 
         @Override
         public Instant resolutionHeldUntil(Alert resolved) {
-            return resolutionHold.apply(resolved);
+            return hooks.resolutionHeldUntil().apply(resolved);
         }
 
         @Override

@@ -5,7 +5,6 @@ import tocsin.incident.IncidentKey;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Reach;
-import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.routing.Route;
@@ -27,13 +26,15 @@ final class TargetResolver {
     private final DeliveryStore store;
     private final GroupChoice groups;
     private final Function<LogKey, Optional<Instant>> pendingSince;
-    private Notifications.Rules rules =
-            new Notifications.Rules(
-                    new Muting(List.of()), Map.of(), RouteLabels.VERBATIM, OutboxTerms.DEFAULT);
+    private Notifications.Rules rules;
     private Optional<Route> tree = Optional.empty();
 
     /// @param pendingSince since when a notification has been waiting, if one is
-    TargetResolver(DeliveryStore store, Function<LogKey, Optional<Instant>> pendingSince) {
+    TargetResolver(
+            DeliveryStore store,
+            Notifications.Rules rules,
+            Function<LogKey, Optional<Instant>> pendingSince) {
+        this.rules = rules;
         this.store = store;
         this.groups = new GroupChoice(store, this::all);
         this.pendingSince = pendingSince;
@@ -96,7 +97,7 @@ final class TargetResolver {
     }
 
     private Function<Alert, List<Page>> duePagesByAlert(Flush flush) {
-        return store.steps().duePages(flush.key(), flush.route().receiver());
+        return store.escalations().duePages(flush.key(), flush.route().receiver());
     }
 
     private static IncidentKey incident(Flush flush) {
@@ -194,7 +195,7 @@ final class TargetResolver {
     }
 
     private Reach reach() {
-        return store.steps().reach();
+        return store.escalations().reach();
     }
 
     /// Which alerts a target needs now, besides those that it has already been sent.

@@ -8,22 +8,16 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.alerts.AlertLimits;
-import tocsin.alerts.AlertSchema;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
-import tocsin.dispatch.GroupSchema;
 import tocsin.history.Event;
 import tocsin.history.History;
 import tocsin.history.Recorder;
 import tocsin.history.internal.RejectionRecorder;
-import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
-import tocsin.incident.IncidentSchema;
 import tocsin.incident.internal.Outages;
-import tocsin.incident.internal.UptimeSchema;
-import tocsin.inhibit.ChoiceSchema;
 import tocsin.inhibit.CycleChoices;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;
@@ -31,13 +25,10 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
-import tocsin.nflog.LogSchema;
 import tocsin.nflog.NotificationLog;
-import tocsin.nflog.SharedEntry;
-import tocsin.notify.ClaimSchema;
 import tocsin.notify.Duty;
-import tocsin.notify.DutySchema;
 import tocsin.notify.Flush;
 import tocsin.notify.Muting;
 import tocsin.notify.Muting.Cause;
@@ -45,18 +36,14 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
-import tocsin.notify.internal.DeliveryControl;
 import tocsin.oncall.internal.DeadEnd;
 import tocsin.oncall.internal.Notices;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.OnCallHost;
-import tocsin.oncall.internal.OverrideSchema;
 import tocsin.oncall.internal.Reach;
 import tocsin.oncall.internal.Rosters;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
-import tocsin.outbox.OutboxSchema;
-import tocsin.outbox.PauseSchema;
 import tocsin.outbox.Pauses;
 import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.pipeline.internal.DeferredSchema;
@@ -65,14 +52,11 @@ import tocsin.problem.internal.ProblemSettings;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
-import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.receipt.internal.Receipts;
 import tocsin.receipt.internal.Replies;
-import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
-import tocsin.silence.SilenceSchema;
 import tocsin.silence.Silences;
 
 import java.time.Duration;
@@ -111,7 +95,6 @@ public final class AlertPipeline {
     private final Receipts receipts;
     private final Duty duty;
     private final Notifications notifications;
-    private final DeliveryControl delivery;
     private final Dispatcher dispatcher;
     private final CycleChoices choices;
     private final CurrentMutes mutes;
@@ -158,47 +141,30 @@ public final class AlertPipeline {
         this.loop = parts.loop();
         this.history = parts.history();
         this.groupLimit = settings.maxGroups();
-        this.recorder = new Recorder(history);
-        this.input = new InputRecorder(loop, recorder);
-        this.rejections = new RejectionRecorder(history::add, loop::now, Labels.ALERT_NAME);
-        this.silences = openSilences(parts, settings);
-        var entries = parts.replication().open(new LogSchema(), loop);
-        this.log = openLog(entries, settings, registry);
-        this.alerts = openAlerts(parts, settings, registry);
-        silences.cacheOnly(alert -> alerts.tracked(alert) != null);
-        this.acks =
-                new Acknowledgements(
-                        parts.replication().open(new AckSchema(settings.retention()), loop),
+        this.config = config;
+        this.calendar = new Calendar(config.timeIntervals());
+        var maps = PipelineMaps.open(parts.replication(), settings, pool, loop);
+
+        recorder = new Recorder(history);
+        input = new InputRecorder(loop, recorder);
+        rejections = new RejectionRecorder(history::add, loop::now, Labels.ALERT_NAME);
+        alerts =
+                new AlertStore(
+                        maps.alerts(),
                         loop,
-                        alerts::get);
-        acks.listen((alert, ack) -> recorder.add(ack.event(alert, ack.at())));
-        this.escalations =
-                new Escalations(
-                        parts.replication().open(new IncidentSchema(settings.retention()), loop),
-                        acks,
-                        loop);
-        this.rosters =
-                new Rosters(
-                        parts.replication().open(new OverrideSchema(), loop),
-                        loop::now,
-                        parts.ids());
-        rosters.listen(escalations::scheduleChanged);
-        var shifts = parts.replication().open(new DutySchema(), loop);
-        this.duty = new Duty(parts.peers(), shifts, loop, config.route());
-        this.notifications = openNotifications(parts, settings, registry);
-        this.delivery = notifications.unwrap(DeliveryControl.class);
-        this.receipts =
-                new Receipts(
-                        parts.replication().open(new ReceiptSchema(), loop),
-                        loop,
-                        recorder,
-                        registry);
-        delivery.follow(replies(), this::isSilenced);
-        this.choices =
-                new CycleChoices(parts.replication().open(new ChoiceSchema(), loop), loop::now);
-        this.mutes =
-                new CurrentMutes(loop::now, this::current, silences, notifications, this::reach);
-        this.late =
+                        parts.peers().self(),
+                        new AlertLimits(settings.alerts(), registry),
+                        pool,
+                        new AlertObserver());
+        silences = newSilences(maps, parts, settings);
+        log = newLog(maps, settings, registry);
+        acks = new Acknowledgements(maps.acks(), loop, alerts::get, recorder);
+        rosters = new Rosters(maps.overrides(), loop::now, parts.ids());
+        escalations = new Escalations(maps.incidents(), acks, rosters, newReach(), loop);
+        receipts = new Receipts(maps.receipts(), loop, recorder, registry);
+        duty = new Duty(parts.peers(), maps.shifts(), loop, config.route());
+        choices = new CycleChoices(maps.choices(), loop::now);
+        late =
                 new LateAlerts(
                         loop,
                         parts.replication(),
@@ -206,23 +172,33 @@ public final class AlertPipeline {
                         settings.alerts().memory(),
                         this::isSource,
                         registry);
-        this.isolation =
+        isolation =
                 new IsolationHold(
                         loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
-        this.config = config;
-        this.inhibitor = inhibitor(config);
-        this.calendar = new Calendar(config.timeIntervals());
-        useReach();
-        this.notifications.use(rules());
-        silences.listen(this::stopSilencedSteps);
-        var outages =
-                new Outages(
-                        parts.replication().open(new UptimeSchema(), loop),
-                        loop,
-                        parts.replication().restoredFrom());
-        this.returning = new ReturningAlerts(loop, duty, alerts, outages, delivery);
-        this.alerts.listen(observer());
-        this.dispatcher = openDispatcher(parts, settings, registry);
+        inhibitor = inhibitor(config);
+        notifications = newNotifications(maps, parts, settings, registry);
+        mutes = new CurrentMutes(loop::now, this::current, silences, notifications, this::reach);
+        var outages = new Outages(maps.uptime(), loop, parts.replication().restoredFrom());
+        returning = new ReturningAlerts(loop, duty, alerts, outages, notifications);
+        dispatcher = newDispatcher(maps, settings, registry);
+        recovery =
+                new OutageRecovery(
+                        new OutageRecovery.Parts(
+                                loop,
+                                alerts,
+                                notifications,
+                                dispatcher,
+                                late::isHeld,
+                                this::config));
+        views =
+                new Views(
+                        loop, new Views.Parts(alerts, silences, dispatcher, mutes), this::current);
+        metrics =
+                new PipelineMetrics(
+                        registry, loop, views, config, settings.metricLabels().groupKey());
+        lostRouting = new LostRouting(registry);
+
+        // A real cycle: muting needs the late alerts, and they need the dispatcher.
         late.connect(
                 new LateAlerts.Parts(
                         duty,
@@ -231,35 +207,9 @@ public final class AlertPipeline {
                         choices,
                         dispatcher,
                         notifications,
-                        entries,
+                        maps.log(),
                         recorder),
                 new LateHost());
-        this.recovery =
-                new OutageRecovery(
-                        new OutageRecovery.Parts(
-                                loop,
-                                alerts,
-                                notifications,
-                                dispatcher,
-                                delivery,
-                                late::isHeld,
-                                this::config));
-        dispatcher.flushOnlyIf(this::admit);
-        dispatcher.findHoldsWith(late::heldEnd);
-        dispatcher.beforeFlush(this::prepareMuting);
-        notifications.retryDeferred(parts.replication(), new DeferredSchema(), registry);
-        notifications.revive(this::revive);
-        notifications.holdResolutions(isolation::resolutionWaitsUntil);
-        late.onResumed(this::holdEnded);
-        log.listen((_, entry) -> isolation.logged(entry));
-        log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
-        this.views =
-                new Views(
-                        loop, new Views.Parts(alerts, silences, dispatcher, mutes), this::current);
-        this.metrics =
-                new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
-        metrics.configured(config);
-        lostRouting = new LostRouting(registry);
     }
 
     /// Whether a flush may go on. After an outage, the alerts that have returned are first sorted
@@ -269,19 +219,17 @@ public final class AlertPipeline {
         return recovery.admit(flush);
     }
 
-    /// Shows the escalation steps whom each receiver reaches under the current configuration.
-    private void useReach() {
-        delivery.steps()
-                .use(
-                        new Reach(
-                                ConfiguredReach.integrations(config.receivers()),
-                                config.outbox(),
-                                onCall,
-                                rosters::get));
+    /// Whom each receiver reaches under the current configuration.
+    private Reach newReach() {
+        return new Reach(
+                ConfiguredReach.integrations(config.receivers()),
+                config.outbox(),
+                onCall,
+                rosters::get);
     }
 
     private Reach reach() {
-        return delivery.steps().reach();
+        return escalations.reach();
     }
 
     /// Stops the escalations of alerts that are now silenced. It waits a second, so that many new
@@ -293,7 +241,7 @@ public final class AlertPipeline {
                     Duration.ofSeconds(1),
                     () -> {
                         silencesChanged = false;
-                        delivery.stopSilenced(this::isSilenced);
+                        notifications.stopSilenced();
                     });
         }
     }
@@ -302,21 +250,21 @@ public final class AlertPipeline {
         return !silences.muting(alert.labels(), loop.now()).isEmpty();
     }
 
-    private Silences openSilences(Parts parts, PipelineSettings settings) {
-        var map = parts.replication().open(new SilenceSchema(settings.retention()), loop);
-        map.watch((_, _, after) -> after.ifPresent(input::silence));
-        return new Silences(
-                map,
-                loop,
-                parts.ids(),
+    private Silences newSilences(PipelineMaps maps, Parts parts, PipelineSettings settings) {
+        maps.silences()
+                .watch((_, _, after) -> {
+                    after.ifPresent(input::silence);
+                    stopSilencedSteps();
+                });
+        var limits =
                 new SilenceLimits(
-                        settings.maxSilences(), settings.maxSilenceBytes(), settings.retention()));
+                        settings.maxSilences(), settings.maxSilenceBytes(), settings.retention());
+        return new Silences(
+                maps.silences(), loop, parts.ids(), limits, alert -> alerts.tracked(alert) != null);
     }
 
-    private NotificationLog openLog(
-            ReplicatedMap<LogKey, SharedEntry> entries,
-            PipelineSettings settings,
-            PrometheusRegistry registry) {
+    private NotificationLog newLog(
+            PipelineMaps maps, PipelineSettings settings, PrometheusRegistry registry) {
         Counter dropped =
                 Counter.builder()
                         .name("tocsin_nflog_resolutions_dropped_total")
@@ -324,54 +272,61 @@ public final class AlertPipeline {
                                 "Pending resolutions dropped because their group's log entry was"
                                         + " full.")
                         .register(registry);
-        return new NotificationLog(entries, loop, settings.retention(), dropped::inc);
+        return new NotificationLog(
+                maps.log(), loop, settings.retention(), dropped::inc, this::logged);
     }
 
-    private AlertStore openAlerts(
-            Parts parts, PipelineSettings settings, PrometheusRegistry registry) {
-        return new AlertStore(
-                parts.replication().open(new AlertSchema(settings.keepResolved(), pool), loop),
-                loop,
-                parts.peers().self(),
-                new AlertLimits(settings.alerts(), registry),
-                pool);
+    private void logged(LogKey key, LogEntry entry) {
+        notifications.logChanged(key, entry);
+        late.logged(key, entry);
+        isolation.logged(entry);
+        dispatcher.saidToFire(entry.awaited());
     }
 
-    private Notifications openNotifications(
-            Parts parts, PipelineSettings settings, PrometheusRegistry registry) {
+    private Notifications newNotifications(
+            PipelineMaps maps,
+            Parts parts,
+            PipelineSettings settings,
+            PrometheusRegistry registry) {
         return new Notifications(
                 new Notifications.Parts(
                         loop,
                         parts.senders(),
                         duty,
                         log,
-                        parts.replication().open(new ClaimSchema(), loop),
-                        new Letters(
-                                parts.replication().open(new OutboxSchema(), loop), loop, registry),
-                        new Pauses(parts.replication().open(new PauseSchema(), loop)),
+                        maps.claims(),
+                        new Letters(maps.outbox(), loop, registry),
+                        new Pauses(maps.pauses()),
+                        maps.deferred(),
+                        new DeferredSchema().values(),
+                        replies(),
                         escalations,
                         recorder,
                         alerts::get,
                         settings.keepResolved(),
                         parts.chance(),
                         settings.peerStep()),
+                new Notifications.Hooks(
+                        this::revive, isolation::resolutionWaitsUntil, this::isSilenced),
+                rules(),
                 registry,
                 settings.metricLabels().receiverName());
     }
 
-    private Dispatcher openDispatcher(
-            Parts parts, PipelineSettings settings, PrometheusRegistry registry) {
+    private Dispatcher newDispatcher(
+            PipelineMaps maps, PipelineSettings settings, PrometheusRegistry registry) {
         return new Dispatcher(
                 new Dispatcher.Parts(
                         loop,
                         alerts,
-                        parts.replication().open(new GroupSchema(), loop),
+                        maps.groups(),
                         notifications,
                         duty,
                         recorder,
                         notifications::isOwed,
                         mutes,
                         settings.maxGroups()),
+                new Dispatcher.FlushHooks(this::admit, late::heldEnd, this::prepareMuting),
                 config.route(),
                 registry);
     }
@@ -410,6 +365,11 @@ public final class AlertPipeline {
         @Override
         public void sourceChanged(Alert alert) {
             observeSource(inhibitor, alert);
+        }
+
+        @Override
+        public void holdEnded(Fingerprint alert, Instant heldEnd) {
+            AlertPipeline.this.holdEnded(alert, heldEnd);
         }
     }
 
@@ -465,7 +425,7 @@ public final class AlertPipeline {
     /// Replaces the configuration.
     public void use(PipelineConfig newConfig) {
         config = newConfig;
-        useReach();
+        escalations.use(newReach());
         lostRouting.changed(config.route(), reach(), views::firing);
         duty.use(newConfig.route());
         views.reloaded();
@@ -541,9 +501,6 @@ public final class AlertPipeline {
         var receivers =
                 config.receivers().stream()
                         .collect(Collectors.toMap(Receiver::name, Function.identity()));
-        receivers.values().stream()
-                .filter(receiver -> used.contains(receiver.name()))
-                .forEach(notifications::expectReceiver);
         Muting muting =
                 late.muting(
                         List.of(
@@ -551,7 +508,8 @@ public final class AlertPipeline {
                                 calendar.activeTimes(),
                                 calendar.muteTimes(),
                                 silencing()));
-        return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
+        return new Notifications.Rules(
+                muting, receivers, used, config.routeLabels(), config.outbox());
     }
 
     private static MuteStage inhibition(Inhibitor by) {
@@ -584,33 +542,37 @@ public final class AlertPipeline {
         };
     }
 
-    /// Returns the listener that keeps the history, the inhibitor and the caches up to date. It is
-    /// registered before the dispatcher, so that a source inhibits before its target is flushed.
-    private AlertStore.Listener observer() {
-        return new AlertStore.Listener() {
-            @Override
-            public void arrived(@Nullable Alert before, Alert posted) {
-                input.arrived(before, posted);
-            }
+    /// Keeps the history, the inhibitor and the caches up to date. It hears of a change before the
+    /// dispatcher, so that a source inhibits before its target is flushed.
+    private final class AlertObserver implements AlertStore.Listener {
+        @Override
+        public void arrived(@Nullable Alert before, Alert posted) {
+            returning.arrived(before, posted);
+            input.arrived(before, posted);
+        }
 
-            @Override
-            public void rejected(Alert posted, Reason reason, String message) {
-                rejections.add(reason, posted.labels(), message);
-            }
+        @Override
+        public void replicated(@Nullable Alert before, Alert version) {
+            returning.replicated(before, version);
+        }
 
-            @Override
-            public void changed(Tracked alert, boolean here) {
-                inhibitor.observe(late.asSource(alert), loop.now());
-            }
+        @Override
+        public void rejected(Alert posted, Reason reason, String message) {
+            rejections.add(reason, posted.labels(), message);
+        }
 
-            @Override
-            public void forgotten(Tracked tracked) {
-                Alert alert = tracked.alert();
-                inhibitor.forget(tracked);
-                silences.forget(alert.fingerprint());
-                views.forget(alert);
-            }
-        };
+        @Override
+        public void changed(Tracked alert, boolean here) {
+            inhibitor.observe(late.asSource(alert), loop.now());
+        }
+
+        @Override
+        public void forgotten(Tracked tracked) {
+            Alert alert = tracked.alert();
+            inhibitor.forget(tracked);
+            silences.forget(alert.fingerprint());
+            views.forget(alert);
+        }
     }
 
     private boolean needsResolution(Alert alert) {
@@ -720,7 +682,6 @@ public final class AlertPipeline {
                         views,
                         dispatcher,
                         notifications,
-                        delivery,
                         escalations,
                         receipts,
                         silences,
@@ -774,12 +735,12 @@ public final class AlertPipeline {
 
         @Override
         public Map<String, Set<Alert>> failedPages() {
-            return delivery.failedPages();
+            return notifications.failedPages();
         }
 
         @Override
         public boolean hasDeferredRecipients(LogKey key) {
-            return delivery.hasDeferredRecipients(key);
+            return notifications.hasDeferredRecipients(key);
         }
 
         @Override

@@ -22,13 +22,11 @@ import tocsin.notify.Integration;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
-import tocsin.notify.internal.DeliveryControl;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
 import tocsin.oncall.internal.Deliveries;
 import tocsin.oncall.internal.Page;
 import tocsin.oncall.internal.Reach;
-import tocsin.oncall.internal.StepPages;
 import tocsin.outbox.Letter;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
@@ -66,7 +64,6 @@ final class Explainer {
             Views views,
             Dispatcher dispatcher,
             Notifications notifications,
-            DeliveryControl delivery,
             Escalations escalations,
             Receipts receipts,
             Silences silences,
@@ -189,10 +186,6 @@ final class Explainer {
                 integrations);
     }
 
-    private StepPages steps() {
-        return sources.delivery().steps();
-    }
-
     private Optional<Instant> start(Membership group) {
         return sources.escalations()
                 .start(new IncidentKey(group.key(), group.route().receiver()), alert.fingerprint());
@@ -201,7 +194,7 @@ final class Explainer {
     /// Why a receiver without integrations of its own has notified nobody.
     private DeliveryStatus beforeFirstStep(Membership group) {
         String receiver = group.route().receiver();
-        if (steps().reach().discards(receiver)) {
+        if (sources.escalations().reach().discards(receiver)) {
             return DeliveryStatus.noIntegrations(receiver);
         }
         if (alert.isResolved(now)) {
@@ -213,7 +206,8 @@ final class Explainer {
         return start(group)
                 .filter(_ -> group.muted().isEmpty())
                 .flatMap(start ->
-                        steps().chain(group.key(), receiver, start).pages().stream().findFirst())
+                        sources.escalations().chain(group.key(), receiver, start).pages().stream()
+                                .findFirst())
                 .map(page ->
                         DeliveryStatus.waiting(
                                 Reason.NOT_NEEDED,
@@ -240,11 +234,12 @@ final class Explainer {
     /// The fallback, the receivers that the steps lead to, and those that they led to earlier.
     private List<Explanation.Ear> escalations(Membership group) {
         String primary = group.route().receiver();
-        Reach reach = steps().reach();
+        Reach reach = sources.escalations().reach();
         Optional<Instant> start = start(group);
         var first = new LinkedHashMap<String, Page>();
         if (reach.escalates(primary)) {
-            steps().chain(group.key(), primary, start.orElse(now))
+            sources.escalations()
+                    .chain(group.key(), primary, start.orElse(now))
                     .pages()
                     .forEach(page -> first.putIfAbsent(page.receiver(), page));
             first.remove(primary);
@@ -512,12 +507,16 @@ final class Explainer {
     /// to them.
     private String repeat(Membership group, String receiver, Instant sentAt) {
         String primary = group.route().receiver();
-        Reach reach = steps().reach();
+        Reach reach = sources.escalations().reach();
         Instant regular = sentAt.plus(group.route().repeatInterval());
         List<Page> due =
                 start(group).stream()
                         .flatMap(start ->
-                                steps().chain(group.key(), primary, start).due(now).stream())
+                                sources
+                                        .escalations()
+                                        .chain(group.key(), primary, start)
+                                        .due(now)
+                                        .stream())
                         .filter(page -> page.receiver().equals(receiver))
                         .toList();
         Optional<Instant> byStep =
@@ -616,7 +615,7 @@ final class Explainer {
 
     /// Empty unless some recipients still lack the last mail.
     private Optional<DeliveryStatus> deferred(LogKey key) {
-        if (!sources.delivery().hasDeferredRecipients(key)) {
+        if (!sources.notifications().hasDeferredRecipients(key)) {
             return Optional.empty();
         }
         String retry =

@@ -15,7 +15,6 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
-import tocsin.notify.internal.DeliveryControl;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 
@@ -63,7 +62,6 @@ final class OutageRecovery {
             AlertStore alerts,
             Notifications notifications,
             Dispatcher dispatcher,
-            DeliveryControl delivery,
             Predicate<Alert> held,
             Supplier<PipelineConfig> config) {}
 
@@ -175,7 +173,7 @@ final class OutageRecovery {
         var notified = new HashSet<Fingerprint>();
         var awaited = new HashSet<Fingerprint>();
         for (LogEntry entry :
-                parts.delivery().lastNotifications(flush.key(), flush.route().receiver())) {
+                notifications.lastNotifications(flush.key(), flush.route().receiver())) {
             if (isOld(entry)) {
                 notified.addAll(entry.notified());
                 awaited.addAll(entry.awaited());

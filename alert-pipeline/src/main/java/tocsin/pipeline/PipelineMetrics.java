@@ -43,7 +43,12 @@ final class PipelineMetrics {
     /// @param second in which it was counted: both gauges of one scrape show one count
     private record Counted(Counts counts, long second) {}
 
-    PipelineMetrics(PrometheusRegistry registry, EventLoop loop, Views views, boolean byGroup) {
+    PipelineMetrics(
+            PrometheusRegistry registry,
+            EventLoop loop,
+            Views views,
+            PipelineConfig config,
+            boolean byGroup) {
         this.loop = loop;
         this.views = views;
         GaugeWithCallback.builder()
@@ -66,6 +71,7 @@ final class PipelineMetrics {
         rules = gauge(registry, "alertmanager_inhibition_rules", "Inhibition rules.");
         integrations = gauge(registry, "alertmanager_integrations", "Integrations in use.");
         receivers = gauge(registry, "alertmanager_receivers", "Receivers in use.");
+        configured(config);
     }
 
     private static Gauge gauge(PrometheusRegistry registry, String name, String help) {

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
-import tocsin.alerts.Tracked;
 import tocsin.duration.internal.Instants;
 import tocsin.incident.internal.Continuity;
 import tocsin.incident.internal.Continuity.Evidence;
@@ -13,8 +12,8 @@ import tocsin.incident.internal.Outages;
 import tocsin.incident.internal.Outages.Outage;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
-import tocsin.notify.internal.DeliveryControl;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -28,12 +27,12 @@ import java.util.Optional;
 ///
 /// A member that starts gets alerts before it has the state of its peers, so it decides later.
 /// Confined to the pipeline's loop.
-final class ReturningAlerts implements AlertStore.Listener {
+final class ReturningAlerts {
     private final EventLoop loop;
     private final Peers peers;
     private final AlertStore alerts;
     private final Outages outages;
-    private final DeliveryControl delivery;
+    private final Notifications notifications;
     private final Map<Fingerprint, Arrival> undecided = new LinkedHashMap<>();
     private boolean open;
 
@@ -56,13 +55,12 @@ final class ReturningAlerts implements AlertStore.Listener {
             Peers peers,
             AlertStore alerts,
             Outages outages,
-            DeliveryControl delivery) {
+            Notifications notifications) {
         this.loop = loop;
         this.peers = peers;
         this.alerts = alerts;
         this.outages = outages;
-        this.delivery = delivery;
-        alerts.listen(this);
+        this.notifications = notifications;
     }
 
     void open() {
@@ -71,18 +69,11 @@ final class ReturningAlerts implements AlertStore.Listener {
         peers.watch(() -> loop.surely(this::decide));
     }
 
-    @Override
-    public void changed(Tracked alert, boolean here) {
-        // The versions have been merged by now.
-    }
-
-    @Override
-    public void replicated(@Nullable Alert known, Alert version) {
+    void replicated(@Nullable Alert known, Alert version) {
         note(known, version, Origin.PEER);
     }
 
-    @Override
-    public void arrived(@Nullable Alert known, Alert posted) {
+    void arrived(@Nullable Alert known, Alert posted) {
         note(known, posted, Origin.SENDER);
     }
 
@@ -134,7 +125,7 @@ final class ReturningAlerts implements AlertStore.Listener {
                 undecided.values().stream().flatMap(each -> judge(each).stream()).toList();
         undecided.clear();
         found.forEach(this::keepOwnStart);
-        delivery.begin(found);
+        notifications.begin(found);
     }
 
     private Optional<NewIncident> judge(Arrival arrival) {

@@ -47,8 +47,7 @@ public final class Silences {
     private final Map<String, MatcherIndex.Entry<Version>> indexed = new HashMap<>();
     private final BoundedMatching matching = new BoundedMatching();
     private FingerprintMap<CachedMatches> cache = new FingerprintMap<>();
-    private Predicate<Fingerprint> isStored = _ -> true;
-    private final List<Runnable> listeners = new ArrayList<>();
+    private final Predicate<Fingerprint> isStored;
 
     /// The versions that [#adopt] wrote, until they are superseded.
     private final Map<String, Silence> adopted = new HashMap<>();
@@ -82,14 +81,27 @@ public final class Silences {
         }
     }
 
-    /// Creates a store with the silences that the map recovered.
-    ///
-    /// @param ids generates UUIDs for new silences
+    /// Creates a store that caches the silences of every alert that it is asked about.
     public Silences(
             ReplicatedMap<String, Silence> map,
             EventLoop loop,
             Supplier<String> ids,
             SilenceLimits limits) {
+        this(map, loop, ids, limits, _ -> true);
+    }
+
+    /// Creates a store with the silences that the map recovered.
+    ///
+    /// @param ids generates UUIDs for new silences
+    /// @param isStored whether [#forget] will be called for an alert. Only those are cached,
+    ///   because a delayed notification can ask about an alert after that
+    public Silences(
+            ReplicatedMap<String, Silence> map,
+            EventLoop loop,
+            Supplier<String> ids,
+            SilenceLimits limits,
+            Predicate<Fingerprint> isStored) {
+        this.isStored = isStored;
         this.map = map;
         this.loop = loop;
         this.ids = ids;
@@ -112,7 +124,6 @@ public final class Silences {
         matching.changed(id);
         after.ifPresent(this::addToIndex);
         keepNewestAdopted(id, after);
-        listeners.forEach(Runnable::run);
     }
 
     /// Stores silences from another system under their own IDs, unless the version here is at least
@@ -214,11 +225,6 @@ public final class Silences {
         onCreated = action;
     }
 
-    /// Adds a listener for changes to any silence.
-    public void listen(Runnable listener) {
-        listeners.add(listener);
-    }
-
     /// The ids of the silences that mute an alert now, oldest change first.
     public List<String> muting(Labels alert, Instant now) {
         List<Version> found = unexpiredVersions(alert, now);
@@ -299,12 +305,6 @@ public final class Silences {
 
     private static boolean isExpired(Silence silence, Instant now) {
         return silence.state(now) == Silence.State.EXPIRED;
-    }
-
-    /// Limits the cache to the alerts for which [#forget] will be called. A delayed notification
-    /// can ask about an alert after that.
-    public void cacheOnly(Predicate<Fingerprint> stored) {
-        isStored = stored;
     }
 
     int cachedAlerts() {

@@ -137,6 +137,7 @@ final class RefreshInMemoryTest {
                 new AlertLimits(
                         new AlertLimits.Bounds(0, 0, false, () -> false, memory),
                         new PrometheusRegistry()),
-                new AlertPool());
+                new AlertPool(),
+                (_, _) -> {});
     }
 }

@@ -37,7 +37,8 @@ final class RuleFloodTest {
                             new AlertLimits.Bounds(
                                     0, 0, false, () -> false, budget.pool(MemoryUse.ALERTS)),
                             new PrometheusRegistry()),
-                    new AlertPool());
+                    new AlertPool(),
+                    (_, _) -> {});
 
     @BeforeEach
     void flood() {

@@ -43,7 +43,8 @@ final class TeamFloodTest {
                             new AlertLimits.Bounds(
                                     0, 0, false, () -> false, budget.pool(MemoryUse.ALERTS)),
                             new PrometheusRegistry()),
-                    new AlertPool());
+                    new AlertPool(),
+                    (_, _) -> {});
     private String label = "team";
 
     @BeforeEach

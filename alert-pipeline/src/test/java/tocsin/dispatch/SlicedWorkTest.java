@@ -2,7 +2,6 @@ package tocsin.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,13 +28,8 @@ final class SlicedWorkTest {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final EventLoop loop = new BusyLoop();
     private final Map<Group, Long> flushedAt = new HashMap<>();
-    private final FlushQueue queue = new FlushQueue(loop, this::flushed);
+    private final FlushQueue queue = new FlushQueue(loop, _ -> this.millis++, this::flushed);
     private long millis;
-
-    @BeforeEach
-    void matchSlowly() {
-        queue.matchWith(_ -> millis++);
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1_000})

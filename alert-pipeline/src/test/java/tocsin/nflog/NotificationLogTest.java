@@ -24,7 +24,11 @@ final class NotificationLogTest {
         Duration repeat = Duration.ofHours(4);
         var log =
                 new NotificationLog(
-                        new HomeReplication("a").open(new LogSchema(), loop), loop, repeat);
+                        new HomeReplication("a").open(new LogSchema(), loop),
+                        loop,
+                        repeat,
+                        _ -> {},
+                        (_, _) -> {});
         var key = new LogKey("group", "pager", "webhook", 0);
         Set<Fingerprint> alert = Set.of(new Fingerprint(1));
         log.record(key, log.basis(key, Set.of()), alert, Set.of(), Map.of(), repeat);
@@ -49,7 +53,11 @@ final class NotificationLogTest {
         Duration repeat = Duration.ofHours(4);
         var log =
                 new NotificationLog(
-                        new HomeReplication("a").open(new LogSchema(), loop), loop, repeat);
+                        new HomeReplication("a").open(new LogSchema(), loop),
+                        loop,
+                        repeat,
+                        _ -> {},
+                        (_, _) -> {});
         var key = new LogKey("group", "pager", "webhook", 0);
         var older =
                 new LogEntry(
@@ -81,7 +89,8 @@ final class NotificationLogTest {
                         new HomeReplication("a").open(new LogSchema(), loop),
                         loop,
                         Duration.ofDays(5),
-                        dropped::addAndGet);
+                        dropped::addAndGet,
+                        (_, _) -> {});
         var key = new LogKey("group", "pager", "webhook", 0);
         Set<Fingerprint> inDoubt =
                 LongStream.range(0, pending).mapToObj(Fingerprint::new).collect(Collectors.toSet());

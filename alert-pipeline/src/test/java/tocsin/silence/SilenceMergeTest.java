@@ -37,7 +37,8 @@ final class SilenceMergeTest {
                 network.start(name).open(SCHEMA, loop),
                 loop,
                 () -> "id",
-                new SilenceLimits(0, 0, Duration.ofDays(5)));
+                new SilenceLimits(0, 0, Duration.ofDays(5)),
+                _ -> true);
     }
 
     private Instant minute(int minute) {

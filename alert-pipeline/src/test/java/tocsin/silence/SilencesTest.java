@@ -27,7 +27,8 @@ final class SilencesTest {
                             .open(new SilenceSchema(Duration.ofDays(5)), loop),
                     loop,
                     () -> "made",
-                    new SilenceLimits(0, 0, Duration.ofDays(5)));
+                    new SilenceLimits(0, 0, Duration.ofDays(5)),
+                    ALERT.fingerprint()::equals);
 
     @BeforeEach
     void silenceForAnHour() {
@@ -46,8 +47,6 @@ final class SilencesTest {
 
     @Test
     void anAlertThatIsNoLongerStoredIsMutedButNotCached() {
-        silences.cacheOnly(ALERT.fingerprint()::equals);
-
         assertThat(silences.muting(ALERT, loop.now())).containsExactly("made");
         assertThat(silences.muting(ALERT.with("pod", "gone"), loop.now())).containsExactly("made");
         assertThat(silences.cachedAlerts()).isEqualTo(1);

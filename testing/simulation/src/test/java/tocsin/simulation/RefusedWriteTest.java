@@ -56,7 +56,8 @@ final class RefusedWriteTest {
                             mesh.open(new SilenceSchema(DAY), own),
                             own,
                             () -> "id" + ++ids,
-                            new SilenceLimits(limit, 0, DAY));
+                            new SilenceLimits(limit, 0, DAY),
+                            _ -> true);
         }
 
         private boolean mutes(String name) {

@@ -49,7 +49,8 @@ final class SilenceAbsenceTest {
                             mesh.open(new SilenceSchema(RETENTION), own),
                             own,
                             () -> "the silence" + (++ids == 1 ? "" : ids),
-                            new SilenceLimits(0, 0, RETENTION));
+                            new SilenceLimits(0, 0, RETENTION),
+                            _ -> true);
         }
 
         private void crash() {

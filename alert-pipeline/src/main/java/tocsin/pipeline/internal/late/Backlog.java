@@ -15,6 +15,8 @@ import tocsin.inhibit.CycleChoices;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogEntry;
+import tocsin.nflog.LogKey;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.pipeline.internal.late.LateAlerts.Admitted;
@@ -129,7 +131,6 @@ final class Backlog implements AlertStore.Listener {
         parts.unnotified()
                 .watch(id -> Optional.ofNullable(parts.alerts().get(id)).ifPresent(this::recall));
         parts.dispatcher().onExpiry(hidden::expired);
-        parts.notifications().log().listen(hidden::logged);
         parts.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
             sourceChanged.accept(entry.alert());
@@ -137,6 +138,10 @@ final class Backlog implements AlertStore.Listener {
                 flushSoon(entry.key().alert());
             }
         });
+    }
+
+    void logged(LogKey key, LogEntry entry) {
+        hidden.logged(key, entry);
     }
 
     /// Begins to notify.

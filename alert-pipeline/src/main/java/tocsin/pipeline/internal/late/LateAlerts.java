@@ -15,6 +15,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryPool;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.SharedEntry;
 import tocsin.notify.Muting;
@@ -49,7 +50,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -98,6 +98,10 @@ public final class LateAlerts {
 
         /// Called when [LateAlerts#asSource] may have changed for an alert.
         void sourceChanged(Alert alert);
+
+        /// Called on every member when an alert fires again during its hold, with the end that it
+        /// would have got.
+        void holdEnded(Fingerprint alert, Instant heldEnd);
     }
 
     /// The alerts of rules, after the backlog has taken its share.
@@ -186,6 +190,7 @@ public final class LateAlerts {
                                 routing),
                         host::sourceChanged,
                         registry);
+        holds.onResumed(host::holdEnded);
     }
 
     private Backlog backlog() {
@@ -195,6 +200,11 @@ public final class LateAlerts {
     /// Begins to notify.
     public void open() {
         backlog().open();
+    }
+
+    /// Takes a new entry of the notification log.
+    public void logged(LogKey key, LogEntry entry) {
+        backlog().logged(key, entry);
     }
 
     /// Takes the current alerts of rules.
@@ -233,12 +243,6 @@ public final class LateAlerts {
     /// The end that a stored alert would get, if it is held.
     public Optional<Instant> heldEnd(Alert stored) {
         return holds.endOf(stored);
-    }
-
-    /// Calls the listener on every member when an alert fires again during its hold, with the end
-    /// that it would have got.
-    public void onResumed(BiConsumer<Fingerprint, Instant> listener) {
-        holds.onResumed(listener);
     }
 
     /// The version of a stored alert that inhibits others.

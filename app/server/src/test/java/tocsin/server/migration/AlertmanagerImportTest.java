@@ -73,7 +73,8 @@ class AlertmanagerImportTest {
                 replication.open(new SilenceSchema(Duration.ofDays(5)), loop),
                 loop,
                 () -> "new",
-                new SilenceLimits(0, 0, Duration.ofDays(5)));
+                new SilenceLimits(0, 0, Duration.ofDays(5)),
+                _ -> true);
     }
 
     @Test

@@ -1,0 +1,79 @@
+package tocsin.pipeline;
+
+import tocsin.alert.Alert;
+import tocsin.alert.AlertPool;
+import tocsin.alerts.AlertKey;
+import tocsin.alerts.AlertSchema;
+import tocsin.dispatch.GroupKey;
+import tocsin.dispatch.GroupSchema;
+import tocsin.dispatch.GroupState;
+import tocsin.incident.AckSchema;
+import tocsin.incident.Acknowledgement;
+import tocsin.incident.Incident;
+import tocsin.incident.IncidentKey;
+import tocsin.incident.IncidentSchema;
+import tocsin.incident.internal.UptimeSchema;
+import tocsin.inhibit.ChoiceSchema;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.LogKey;
+import tocsin.nflog.LogSchema;
+import tocsin.nflog.SharedEntry;
+import tocsin.notify.Claim;
+import tocsin.notify.ClaimSchema;
+import tocsin.notify.DutySchema;
+import tocsin.notify.Notification;
+import tocsin.oncall.internal.OverrideSchema;
+import tocsin.oncall.internal.ShiftOverride;
+import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxSchema;
+import tocsin.outbox.Pause;
+import tocsin.outbox.PauseSchema;
+import tocsin.outbox.Place;
+import tocsin.pipeline.internal.DeferredSchema;
+import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.internal.ReceiptSchema;
+import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
+import tocsin.silence.Silence;
+import tocsin.silence.SilenceSchema;
+
+import java.time.Instant;
+
+/// The replicated maps of a pipeline, except those of late samples.
+record PipelineMaps(
+        ReplicatedMap<String, Silence> silences,
+        ReplicatedMap<LogKey, SharedEntry> log,
+        ReplicatedMap<AlertKey, Alert> alerts,
+        ReplicatedMap<Fingerprint, Acknowledgement> acks,
+        ReplicatedMap<IncidentKey, Incident> incidents,
+        ReplicatedMap<String, ShiftOverride> overrides,
+        ReplicatedMap<String, DutySchema.Shift> shifts,
+        ReplicatedMap<LogKey, Claim> claims,
+        ReplicatedMap<LogKey, Letter> outbox,
+        ReplicatedMap<Place, Pause> pauses,
+        ReplicatedMap<String, Receipt> receipts,
+        ReplicatedMap<Fingerprint, ChoiceSchema.Choice> choices,
+        ReplicatedMap<Instant, UptimeSchema.Period> uptime,
+        ReplicatedMap<GroupKey, GroupState> groups,
+        ReplicatedMap<LogKey, Notification> deferred) {
+    static PipelineMaps open(
+            Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
+        return new PipelineMaps(
+                replication.open(new SilenceSchema(settings.retention()), loop),
+                replication.open(new LogSchema(), loop),
+                replication.open(new AlertSchema(settings.keepResolved(), pool), loop),
+                replication.open(new AckSchema(settings.retention()), loop),
+                replication.open(new IncidentSchema(settings.retention()), loop),
+                replication.open(new OverrideSchema(), loop),
+                replication.open(new DutySchema(), loop),
+                replication.open(new ClaimSchema(), loop),
+                replication.open(new OutboxSchema(), loop),
+                replication.open(new PauseSchema(), loop),
+                replication.open(new ReceiptSchema(), loop),
+                replication.open(new ChoiceSchema(), loop),
+                replication.open(new UptimeSchema(), loop),
+                replication.open(new GroupSchema(), loop),
+                replication.open(new DeferredSchema(), loop));
+    }
+}
