@@ -8,7 +8,6 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -59,21 +58,6 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
     @Override
     public Codec<Alert> values() {
         return new Values(pool, keepsPresentation);
-    }
-
-    /// A 0.1.0 member drops offsets and empty annotations from the entries that it relays. Its copy
-    /// of a write wins, or the digests of a mixed cluster would never agree.
-    @Override
-    public Versioned<Alert> merge(Versioned<Alert> a, Versioned<Alert> b) {
-        if (a.stamp().equals(b.stamp()) && isPlain(a.value()) != isPlain(b.value())) {
-            return isPlain(a.value()) ? a : b;
-        }
-        return MapSchema.super.merge(a, b);
-    }
-
-    private static boolean isPlain(Alert alert) {
-        return alert.offsets().equals(Alert.Offsets.UTC)
-                && nonEmpty(alert.annotations()).size() == alert.annotations().size();
     }
 
     private static Labels nonEmpty(Labels annotations) {

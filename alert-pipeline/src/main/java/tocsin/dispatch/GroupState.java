@@ -29,8 +29,8 @@ public record GroupState(long version, Instant nextFlush, boolean ended) {
         return isOld ? received : received.plus(route.groupWait());
     }
 
-    /// Whether no member ran this timer when an alert arrived. Releases up to 0.5.0 leave such
-    /// timers behind, and so does a reload that removes a route.
+    /// Whether no member ran this timer when an alert arrived. A reload that removes a route leaves
+    /// such timers behind.
     boolean wasAbandonedBefore(Alert alert) {
         return nextFlush.plus(Replication.CLOCKS_APART).isBefore(alert.updatedAt());
     }

@@ -68,13 +68,6 @@ public final class DiskHistory implements History, AutoCloseable {
     private volatile Runnable afterWrite = () -> {};
     private volatile boolean closing;
 
-    /// Opens a history of at most `limit` bytes in its own directory.
-    ///
-    /// @throws IOException if the directory cannot be created or listed
-    public DiskHistory(Path folder, long limit, PrometheusRegistry registry) throws IOException {
-        this(folder, HistorySettings.standalone(limit), registry);
-    }
-
     /// Opens the history of a cluster member. Existing files are indexed in the background.
     public DiskHistory(Path folder, HistorySettings settings, PrometheusRegistry registry)
             throws IOException {

@@ -37,8 +37,8 @@ final class DuplicateFilter implements Predicate<StoredEvent> {
         };
     }
 
-    /// A peer's view of a delivery matters only if the sender runs 0.1.0 or was lost before its
-    /// events were copied.
+    /// A peer's view of a delivery matters only if the sender was lost before its events were
+    /// copied.
     private boolean showsSendersOwnEvent(StoredEvent stored) {
 
         return query.kinds().contains(Event.Kind.DELIVERED)

@@ -83,17 +83,6 @@ public record Event(
         return new Event(at, kind, List.of(alert.fingerprint()), alert, "", "", detail);
     }
 
-    /// An event of a group.
-    public static Event of(
-            Instant at,
-            Kind kind,
-            List<Fingerprint> alerts,
-            String group,
-            String receiver,
-            String detail) {
-        return new Event(at, kind, alerts, Labels.EMPTY, group, receiver, detail);
-    }
-
     /// An event of one alert, outside any group, with a typed detail.
     public static Event of(Instant at, Kind kind, Labels alert, Description description) {
         return new Event(
@@ -107,7 +96,7 @@ public record Event(
                 EventData.Marker.NONE);
     }
 
-    /// An event of a group, with a typed detail.
+    /// An event of a group.
     public static Event of(
             Instant at,
             Kind kind,

@@ -2,7 +2,6 @@ package tocsin.history;
 
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.DetailCodec;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
@@ -84,7 +83,7 @@ final class EventCodec {
             String own = text.substring(0, Math.clamp(fields.number(), 0, text.length()));
             detail = DetailCodec.decode(fields, own);
         } else {
-            detail = ReleasedWording.read(kind.word(), text);
+            detail = DetailCodec.decodeText(kind.word(), text);
         }
         return new Event(
                 at,

@@ -318,28 +318,6 @@ public final class Escalations {
         return times.isEmpty() ? Optional.empty() : Optional.of(times.last());
     }
 
-    /// When an alert will escalate unless acknowledged; empty until a flush has had it unmuted.
-    public Optional<Instant> due(String group, String receiver, Escalation step, Alert alert) {
-        return start(new IncidentKey(group, receiver), alert.fingerprint())
-                .map(start -> start.plus(step.after()));
-    }
-
-    /// The alerts for a step's receiver: overdue ones, and those that it has already been sent.
-    ///
-    /// @param notified the alerts that it has seen firing
-    public List<Alert> escalated(
-            IncidentKey key, Escalation step, List<Alert> alerts, Set<Fingerprint> notified) {
-        Instant now = loop.now();
-        return alerts.stream()
-                .filter(alert ->
-                        notified.contains(alert.fingerprint())
-                                || (!alert.isResolved(now)
-                                        && due(key.group(), key.receiver(), step, alert)
-                                                .filter(due -> !now.isBefore(due))
-                                                .isPresent()))
-                .toList();
-    }
-
     /// Reports that a delivery of a group has failed or recovered, which may move its later pages.
     public void refused(IncidentKey key) {
         if (watches.containsKey(key)) {

@@ -216,16 +216,6 @@ final class StepTimers {
                 .ifPresent(known -> map.put(key, known.without(alerts)));
     }
 
-    /// Starts timers for the alerts that have none, and removes those of all others.
-    void keepOnly(IncidentKey key, Set<Fingerprint> firing) {
-        var since = new HashMap<>(since(key));
-        if (!since.isEmpty() || !firing.isEmpty()) {
-            since.keySet().retainAll(firing);
-            firing.forEach(id -> since.putIfAbsent(id, loop.now()));
-            map.put(key, new Incident(since, loop.now()));
-        }
-    }
-
     /// A member that flushes before it has received the entry writes later starts, and they win the
     /// merge. Those who know the earlier ones write them back.
     private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {

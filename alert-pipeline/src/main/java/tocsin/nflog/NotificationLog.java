@@ -109,21 +109,10 @@ public final class NotificationLog {
         return kept.stream().sorted().limit(MAX_CARRIED_OVER).collect(Collectors.toSet());
     }
 
-    /// Records a notification that was just delivered.
+    /// Records a notification that was just delivered. Reports how far the write got, and does not
+    /// wait for a stuck disk.
     ///
     /// @param basis the snapshot from before the send
-    public CompletionStage<Void> record(
-            LogKey key,
-            Basis basis,
-            Set<Fingerprint> firing,
-            Set<Fingerprint> resolved,
-            Map<String, String> receiverData,
-            Duration repeatInterval) {
-        return map.put(
-                key, next(basis, delivered(basis, firing, resolved, receiverData), repeatInterval));
-    }
-
-    /// Like [#record], but reports how far the write got and does not wait for a stuck disk.
     public CompletionStage<WriteResult> recordDelivery(
             LogKey key,
             Basis basis,
@@ -245,13 +234,6 @@ public final class NotificationLog {
                         ? longer(shortRetention(repeatInterval), MIN_RETENTION)
                         : shortRetention(repeatInterval).plus(longer(retention, REMEMBERED));
         return basis.followedBy(entry.until(loop.now().plus(kept)));
-    }
-
-    /// The entry, if Alertmanager would already have expired it. It then applies only to alerts
-    /// that have been firing since.
-    public Optional<LogEntry> old(LogKey key, Duration repeatInterval) {
-        Instant latest = loop.now().minus(shortRetention(repeatInterval));
-        return last(key).filter(entry -> entry.at().isBefore(latest));
     }
 
     /// Alertmanager's retention. With unresolved alerts it is added to the long retention, because

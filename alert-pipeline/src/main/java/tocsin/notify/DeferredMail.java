@@ -111,8 +111,8 @@ final class DeferredMail {
         return waiting.containsKey(key);
     }
 
-    /// The waiting mail, if this member retries it. Its sender does, because a 0.5.0 member takes
-    /// no lease for that. Another takes over if the sender is gone.
+    /// The waiting mail, if this member retries it. Its sender does, and another takes over if the
+    /// sender is gone.
     Optional<Waiting> own(LogKey key) {
         Waiting found = waiting.get(key);
         if (found == null) {

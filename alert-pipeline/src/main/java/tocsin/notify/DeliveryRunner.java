@@ -12,7 +12,6 @@ import tocsin.nflog.Basis;
 import tocsin.nflog.LogKey;
 import tocsin.notify.delivery.DeliveryContext;
 import tocsin.notify.delivery.DeliveryEvent;
-import tocsin.notify.delivery.DeliveryListener;
 import tocsin.notify.delivery.DeliveryMachine;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.Effect;
@@ -110,7 +109,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private record Accepted(Optional<DeferredPlan> retried, Delivery.Delivered result) {}
 
     /// What a runner needs from [Notifications], which holds all runners.
-    interface Owner extends DeliveryListener {
+    interface Owner {
+        /// Records a step in the history, logs and metrics, before its effects run.
+        ///
+        /// @param plan the most recent plan
+        void stepped(LogKey key, DeliveryEvent event, DeliveryMachine.Step step, Plan plan);
+
         boolean isShuttingDown();
 
         Instant resolutionHeldUntil(Alert resolved);
@@ -200,13 +204,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (Instants.isFromFuture(state.retry().since(), now)) {
             state = new DeliveryState(state.phase(), new RetryState(now, state.retry().attempts()));
         }
-        DeliveryState before = state;
-        DeliveryMachine.Step step = DeliveryMachine.step(before, event, now, this);
+        DeliveryMachine.Step step = DeliveryMachine.step(state, event, now, this);
         state = step.state();
         closed =
                 state.phase() instanceof DeliveryState.Idle
                         || state.phase() instanceof DeliveryState.Stopped;
-        owner.stepped(key, before, event, step, plan);
+        owner.stepped(key, event, step, plan);
         queue.setFiring(this, !plan.selection().isAllResolved());
         step.effects().forEach(this::execute);
         if (hasLeftItsTarget(event)) {

@@ -146,14 +146,6 @@ public final class Duty extends ForwardingPeers {
         return other.begun() && (other.routes() == 0 || other.routes() == status.routes());
     }
 
-    @Override
-    public boolean isAnyBeginning() {
-        Instant before = loop.now().minus(ClusterTiming.DEFAULT.syncTimeout());
-        return live().stream()
-                .flatMap(member -> statuses.get(member).stream())
-                .anyMatch(status -> !status.begun() || status.since().isAfter(before));
-    }
-
     /// Whether a peer was up to receive a refresh of this alert.
     public boolean wouldHaveHeard(Alert alert) {
         Instant latest = alert.refreshDueAt();

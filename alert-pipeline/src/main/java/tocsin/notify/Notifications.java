@@ -18,7 +18,6 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
 import tocsin.notify.delivery.DeliveryEvent;
-import tocsin.notify.delivery.DeliveryListener;
 import tocsin.notify.delivery.DeliveryMachine;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
@@ -83,7 +82,6 @@ public final class Notifications {
     private final DeliveryEventRecorder recorder;
     private final DeliveryRunner.Owner owner = new RunnerOwner();
     private final Map<LogKey, DeliveryRunner> runners = new LinkedHashMap<>();
-    private final List<DeliveryListener> listeners = new ArrayList<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private Function<String, List<Route>> liveRoutes = _ -> List.of();
     private InheritedLog inherited = (_, _) -> Optional.empty();
@@ -359,11 +357,6 @@ public final class Notifications {
     /// The notifications that an alert's team may send in a minute, if it has a limit.
     public Optional<Long> teamLimit(Alert alert) {
         return teamRates.limitOf(alert);
-    }
-
-    /// Adds an observer of all deliveries.
-    public void listen(DeliveryListener listener) {
-        listeners.add(listener);
     }
 
     /// Replaces the configuration and runs `regroup`. No delivery sees the state between the two.
@@ -753,15 +746,9 @@ public final class Notifications {
         }
 
         @Override
-        public void stepped(
-                LogKey key,
-                DeliveryState before,
-                DeliveryEvent event,
-                DeliveryMachine.Step step,
-                Plan plan) {
+        public void stepped(LogKey key, DeliveryEvent event, DeliveryMachine.Step step, Plan plan) {
             DeliveryRunner runner = runner(key).orElseThrow();
             recorder.stepped(key, event, step, plan, runner);
-            listeners.forEach(listener -> listener.stepped(key, before, event, step, plan));
         }
 
         @Override

@@ -114,11 +114,6 @@ public final class NotifyMetrics {
                 .register(registry);
     }
 
-    /// Makes the series of an integration exist at zero.
-    public void expect(String integration) {
-        expect(integration, "");
-    }
-
     void expect(String integration, String receiver) {
         notifications.initLabelValues(labels(integration, receiver));
         requests.initLabelValues(labels(integration, receiver));

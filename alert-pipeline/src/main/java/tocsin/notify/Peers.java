@@ -30,12 +30,6 @@ public interface Peers extends ClusterView {
         return true;
     }
 
-    /// Whether a member has just become ready to send, or is about to. Delivery no longer depends
-    /// on it.
-    default boolean isAnyBeginning() {
-        return false;
-    }
-
     /// Whether this member must leave every notification to its peers, as a shadow member does
     /// beside members that page, or one that lacks the routes of teams.
     default boolean isStandby() {
@@ -54,11 +48,6 @@ public interface Peers extends ClusterView {
 
     @Override
     void watch(Runnable listener);
-
-    /// The members of a cluster, all taken as ready to send.
-    static Peers of(ClusterView cluster) {
-        return new ForwardingPeers(cluster);
-    }
 
     /// A member without peers.
     static Peers alone(String self) {

@@ -4,7 +4,7 @@
 /// There is one machine for each group key and integration. A fallback or escalation is another
 /// integration with its own machine. Routes that share a key feed one machine, and the machines of
 /// a digest share one request. `OrphanSweeper` feeds the machines of groups that no longer exist.
-/// History, logs and metrics are rendered from the steps, which a `DeliveryListener` can observe.
+/// History, logs and metrics are rendered from the steps.
 ///
 /// A mail that only some recipients have accepted is kept for the others in the map
 /// `deferred-recipients`. It is an entry of the outbox, which the sending member plans whenever the

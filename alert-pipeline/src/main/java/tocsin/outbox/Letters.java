@@ -9,7 +9,6 @@ import tocsin.nflog.LogKey;
 import tocsin.outbox.Letter.State;
 import tocsin.replica.ReplicatedMap;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -172,14 +171,5 @@ public final class Letters {
                 Comparator.comparing((Entry entry) -> entry.letter().since())
                         .thenComparing(entry -> entry.key().toString()));
         return open;
-    }
-
-    /// The age of a destination's oldest entry, or zero.
-    public Duration oldest(List<Entry> open, Place place) {
-        return open.stream()
-                .filter(entry -> Place.of(entry.key()).equals(place))
-                .findFirst()
-                .map(entry -> Duration.between(entry.letter().since(), loop.now()))
-                .orElse(Duration.ZERO);
     }
 }

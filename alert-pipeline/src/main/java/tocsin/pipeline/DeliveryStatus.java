@@ -17,11 +17,6 @@ import java.util.List;
 public record DeliveryStatus(Rank rank, String headline, String outlook, Reason reason) {
     private static final int MAX_CLAUSES = 3;
 
-    /// A status without a typed reason.
-    public DeliveryStatus(Rank rank, String headline, String outlook) {
-        this(rank, headline, outlook, Reason.UNKNOWN);
-    }
-
     /// The order of statuses in a verdict.
     public enum Rank {
         /// Attempts have failed.
@@ -86,21 +81,11 @@ public record DeliveryStatus(Rank rank, String headline, String outlook, Reason 
     }
 
     /// A withheld notification.
-    public static DeliveryStatus notSent(String reason) {
-        return notSent(Reason.UNKNOWN, reason);
-    }
-
-    /// A withheld notification, with its typed reason.
     public static DeliveryStatus notSent(Reason reason, String text) {
         return new DeliveryStatus(Rank.NOT_SENT, "Not sent: " + text, "", reason);
     }
 
     /// A notification that is still to come.
-    public static DeliveryStatus waiting(String reason) {
-        return waiting(Reason.UNKNOWN, reason);
-    }
-
-    /// A notification that is still to come, with its typed reason.
     public static DeliveryStatus waiting(Reason reason, String text) {
         return new DeliveryStatus(Rank.NOT_SENT, "Not sent yet: " + text, "", reason);
     }

@@ -9,7 +9,6 @@ import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentKey;
 import tocsin.inhibit.Cycle;
@@ -453,7 +452,7 @@ final class Explainer {
     /// history, and never that of the outbox.
     private String cause(Letter entry, LogKey key) {
         if (scope.isEmpty()) {
-            return ReleasedWording.cause(entry.cause());
+            return Detail.Failed.parse(entry.cause()).cause();
         }
         return latest(
                         key,

@@ -18,16 +18,6 @@ public record Explanation(
         ways = List.copyOf(ways);
     }
 
-    /// An explanation without a typed reason.
-    public Explanation(AlertView alert, String state, List<Way> ways, String verdict) {
-        this(alert, state, ways, verdict, Reason.UNKNOWN);
-    }
-
-    /// An explanation without a verdict.
-    public Explanation(AlertView alert, String state, List<Way> ways) {
-        this(alert, state, ways, "");
-    }
-
     /// A matched route, and the alert's group on it.
     ///
     /// @param nextFlush empty if the group does not exist
@@ -56,12 +46,7 @@ public record Explanation(
     /// @param place for example `pager/webhook[0]`
     /// @param lastTold its last notification for the group
     /// @param why when it was notified, or why not
-    public record Ear(String place, Optional<LastTold> lastTold, String why, Reason reason) {
-        /// An integration without a typed reason.
-        public Ear(String place, Optional<LastTold> lastTold, String why) {
-            this(place, lastTold, why, Reason.UNKNOWN);
-        }
-    }
+    public record Ear(String place, Optional<LastTold> lastTold, String why, Reason reason) {}
 
     /// The last notification for a group.
     ///

@@ -5,7 +5,6 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Notifications;
@@ -34,7 +33,7 @@ record OutboxExplainer(
     /// @param cause the error that the reader may see
     Optional<DeliveryStatus> status(
             Letter entry, int failures, String cause, Optional<Instant> nextFlush) {
-        Detail.Failed failure = ReleasedWording.failure(entry.cause());
+        Detail.Failed failure = Detail.Failed.parse(entry.cause());
         DeliveryStatus failing =
                 DeliveryStatus.failing(key.receiver(), failures, cause, failure.shadow());
         return switch (entry.state()) {

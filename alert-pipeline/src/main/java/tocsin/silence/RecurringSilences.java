@@ -201,12 +201,7 @@ public final class RecurringSilences {
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /// Deletes a recurring silence and expires its occurrences.
-    public CompletionStage<Result> delete(String name) {
-        return delete(name, "");
-    }
-
-    /// Like [#delete(String)], and records the user in the expired occurrences.
+    /// Deletes a recurring silence, and expires its occurrences in the name of the user.
     public CompletionStage<Result> delete(String name, String user) {
         return changes.run(() -> deleteNow(name, user));
     }

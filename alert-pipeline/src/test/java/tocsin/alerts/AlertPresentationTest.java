@@ -9,8 +9,6 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.labels.TextPool;
 import tocsin.replica.FieldReader;
-import tocsin.replica.Stamp;
-import tocsin.replica.Versioned;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -48,17 +46,6 @@ class AlertPresentationTest {
                         fields.flag());
         fields.end();
         assertThat(read).isEqualTo(PLAIN);
-    }
-
-    @Test
-    void theCopyRelayedByAReleasedMemberWinsOnlyATie() {
-        var relayed = new Versioned<>(PLAIN, new Stamp(1, "a"));
-        var original = new Versioned<>(POSTED, new Stamp(1, "a"));
-        var later = new Versioned<>(POSTED, new Stamp(2, "a"));
-        assertThat(schema.merge(original, relayed))
-                .isEqualTo(schema.merge(relayed, original))
-                .isEqualTo(relayed);
-        assertThat(schema.merge(relayed, later)).isEqualTo(later);
     }
 
     @Test

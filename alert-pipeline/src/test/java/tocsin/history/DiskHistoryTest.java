@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.history.internal.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 
@@ -26,7 +27,7 @@ final class DiskHistoryTest {
     private @TempDir Path folder;
 
     private DiskHistory open(long limit) throws IOException {
-        return new DiskHistory(folder, limit, new PrometheusRegistry());
+        return new DiskHistory(folder, HistorySettings.standalone(limit), new PrometheusRegistry());
     }
 
     private static Event event(int number) {
@@ -114,7 +115,14 @@ final class DiskHistoryTest {
     @Test
     void aVeryLargeEventIsTruncated() {
         List<Fingerprint> many = LongStream.range(0, 12_000).mapToObj(Fingerprint::new).toList();
-        var event = Event.of(BEGIN, Event.Kind.DELIVERED, many, "{}:{}", "pager", "ok");
+        var event =
+                Event.of(
+                        BEGIN,
+                        Event.Kind.DELIVERED,
+                        many,
+                        "{}:{}",
+                        "pager",
+                        new Detail.Unknown("ok"));
         assertThat(event.alerts()).hasSize(10_000);
         assertThat(event.detail()).isEqualTo("ok (and 2000 more alerts)");
     }
@@ -124,7 +132,13 @@ final class DiskHistoryTest {
         var history = new MemoryHistory(100);
         var recorder = new Recorder(history);
         Event quiet =
-                Event.of(BEGIN, Event.Kind.SILENCED, List.of(new Fingerprint(1)), "g", "r", "by s");
+                Event.of(
+                        BEGIN,
+                        Event.Kind.SILENCED,
+                        List.of(new Fingerprint(1)),
+                        "g",
+                        "r",
+                        new Detail.Unknown("by s"));
         recorder.stands("g", "r", List.of(quiet));
         recorder.stands("g", "r", List.of(quiet));
         assertThat(history.find(_ -> true, 10)).hasSize(1);

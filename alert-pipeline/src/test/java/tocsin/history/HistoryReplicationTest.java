@@ -125,7 +125,7 @@ final class HistoryReplicationTest {
                 List.of(new Fingerprint(1)),
                 "g",
                 "pager/webhook[0]",
-                detail);
+                new Detail.Unknown(detail));
     }
 
     @Test

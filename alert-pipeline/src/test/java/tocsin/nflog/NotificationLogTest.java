@@ -31,7 +31,7 @@ final class NotificationLogTest {
                         (_, _) -> {});
         var key = new LogKey("group", "pager", "webhook", 0);
         Set<Fingerprint> alert = Set.of(new Fingerprint(1));
-        log.record(key, log.basis(key, Set.of()), alert, Set.of(), Map.of(), repeat);
+        log.recordDelivery(key, log.basis(key, Set.of()), alert, Set.of(), Map.of(), repeat);
         loop.advance(Duration.ofMinutes(1));
         var ofOtherAlerts =
                 new LogEntry(
@@ -70,9 +70,9 @@ final class NotificationLogTest {
         loop.advance(Duration.ofMinutes(1));
         Set<Fingerprint> both = Set.of(new Fingerprint(1), new Fingerprint(2));
         Map<String, String> mark = Map.of(NotificationLog.ONLY_RECORDED, "1");
-        log.record(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
+        log.recordDelivery(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
         if (sentSince) {
-            log.record(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
+            log.recordDelivery(key, log.basis(key, Set.of()), both, Set.of(), mark, repeat);
         }
         log.inherit(key, older, repeat);
         assertThat(log.last(key).orElseThrow().awaited()).hasSize(notified);
@@ -94,7 +94,8 @@ final class NotificationLogTest {
         var key = new LogKey("group", "pager", "webhook", 0);
         Set<Fingerprint> inDoubt =
                 LongStream.range(0, pending).mapToObj(Fingerprint::new).collect(Collectors.toSet());
-        log.record(key, log.basis(key, inDoubt), Set.of(), Set.of(), Map.of(), Duration.ofHours(4));
+        log.recordDelivery(
+                key, log.basis(key, inDoubt), Set.of(), Set.of(), Map.of(), Duration.ofHours(4));
         assertThat(log.last(key).orElseThrow().awaited().size()).isEqualTo(carried);
         assertThat(dropped).hasValue(expectedDropped);
     }

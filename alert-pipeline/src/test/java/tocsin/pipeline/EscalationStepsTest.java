@@ -93,7 +93,16 @@ final class EscalationStepsTest {
     }
 
     private Schedule db() {
-        return new Schedule("db", Optional.empty(), ZoneOffset.UTC, "lead", rotations, people);
+        return new Schedule(
+                "db",
+                Optional.empty(),
+                ZoneOffset.UTC,
+                "lead",
+                rotations,
+                people,
+                Schedule.Reporting.DEFAULT,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void load(Member member) {

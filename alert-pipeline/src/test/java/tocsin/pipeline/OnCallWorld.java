@@ -198,7 +198,15 @@ final class OnCallWorld {
                         0,
                         List.of());
         return new Schedule(
-                "db", Optional.empty(), ZoneOffset.UTC, "lead", List.of(rotation), people);
+                "db",
+                Optional.empty(),
+                ZoneOffset.UTC,
+                "lead",
+                List.of(rotation),
+                people,
+                Schedule.Reporting.DEFAULT,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private PipelineConfig config() {

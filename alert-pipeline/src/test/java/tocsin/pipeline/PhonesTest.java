@@ -193,7 +193,10 @@ final class PhonesTest {
                                         ZoneOffset.UTC,
                                         "second",
                                         List.of(rotation),
-                                        Map.of("ana", ana))),
+                                        Map.of("ana", ana),
+                                        Schedule.Reporting.DEFAULT,
+                                        Optional.empty(),
+                                        Optional.empty())),
                         Map.of());
         PipelineConfig config =
                 world.config(

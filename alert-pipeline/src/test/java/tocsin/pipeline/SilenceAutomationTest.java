@@ -150,7 +150,7 @@ class SilenceAutomationTest {
         automation.get(a).recurring().save(HOURLY, false);
         world.advance(1);
         world.network.cutOff("b", true);
-        automation.get(a).recurring().delete("hourly");
+        automation.get(a).recurring().delete("hourly", "");
         world.advance(7200);
         world.network.cutOff("b", false);
         world.advance(30);
@@ -170,7 +170,7 @@ class SilenceAutomationTest {
         Member b = start("b");
         world.advance(60);
         assertThat(b.pipeline.silences().all()).hasSize(2);
-        assertThat(automation.get(b).recurring().delete("hourly"))
+        assertThat(automation.get(b).recurring().delete("hourly", ""))
                 .isCompletedWithValue(RecurringSilences.Result.READ_ONLY);
         automation.get(a).use(SilenceSettings.DEFAULT);
         world.advance(60);

@@ -20,15 +20,6 @@ public record AlertmanagerSet(
         List<RelabelRule> relabel,
         List<RelabelRule> alertRelabel,
         boolean multiTenant) {
-    /// A set without tenants.
-    public AlertmanagerSet(
-            Endpoint endpoint,
-            HttpSettings http,
-            List<Discovery> discoveries,
-            List<RelabelRule> relabel,
-            List<RelabelRule> alertRelabel) {
-        this(endpoint, http, discoveries, relabel, alertRelabel, false);
-    }
 
     /// Copies the lists.
     public AlertmanagerSet {

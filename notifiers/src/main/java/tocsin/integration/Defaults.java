@@ -35,18 +35,6 @@ public record Defaults(
         texts = Map.copyOf(texts);
     }
 
-    /// Defaults without OAuth 2 for SMTP.
-    public Defaults(
-            HttpSettings http,
-            Tls smtpTls,
-            Map<String, String> texts,
-            Path folder,
-            String externalUrl,
-            Network network,
-            Wording wording) {
-        this(http, smtpTls, texts, folder, externalUrl, network, wording, Optional.empty());
-    }
-
     /// A scalar from `global`; empty if absent.
     public String text(String key) {
         return texts.getOrDefault(key, "");

@@ -53,11 +53,6 @@ public final class Structured {
         return new Structured(both);
     }
 
-    /// Renders the tree.
-    public @Nullable Object render(Words words) throws WordingException {
-        return expand(tree, words::text);
-    }
-
     /// Renders a map; empty if the tree is not a map.
     public Map<String, Object> renderMap(Words words) throws WordingException {
         return Json.object(expand(tree, words::text));

@@ -82,7 +82,8 @@ final class AlertmanagersTest {
                         HttpSettings.DEFAULT,
                         List.of(discovery),
                         rules(relabel),
-                        rules(alertRelabel));
+                        rules(alertRelabel),
+                        false);
         return new Ready(set, this::post, List.of(this::find));
     }
 

@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Alerts, settings and templates for the tests of integrations.
@@ -75,7 +76,8 @@ public final class Fixtures {
                 Path.of("/nowhere"),
                 "http://am.example:9093",
                 network,
-                WORDING);
+                WORDING,
+                Optional.empty());
     }
 
     public static Notifier read(IntegrationKind kind, Map<String, String> global, String yaml) {
@@ -171,7 +173,8 @@ public final class Fixtures {
                 Path.of("/nowhere"),
                 url,
                 NETWORK,
-                new TemplateWording(templates, url));
+                new TemplateWording(templates, url),
+                Optional.empty());
     }
 
     /// A group of alerts named `Alert0`, `Alert1` and so on, each with this description.

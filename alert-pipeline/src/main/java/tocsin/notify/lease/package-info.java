@@ -8,9 +8,9 @@
 ///
 /// When a peer joins, a member sends nothing until it has that peer's entries, or for
 /// `syncTimeout`. It walks down the peer's digest tree once and pulls what differs, so a storm does
-/// not prolong the wait. With a peer of a release up to 0.5.0, and in a large cluster, it waits
-/// until their maps are equal. After its own start, a member waits for as long as the peer replies,
-/// up to five minutes, because it may know no silence and no earlier notification.
+/// not prolong the wait. In a large cluster, it waits until their maps are equal. After its own
+/// start, a member waits for as long as the peer replies, up to five minutes, because it may know
+/// no silence and no earlier notification.
 ///
 /// Nothing waits for a peer that has yet to open its maps. Nor is one awaited that returns within
 /// two seconds of being dropped: one slow member would otherwise delay the pages of all.

@@ -50,26 +50,6 @@ public record Schedule(
         people = Map.copyOf(people);
     }
 
-    /// With rotations only.
-    public Schedule(
-            String name,
-            Optional<Scope> scope,
-            ZoneId location,
-            String fallback,
-            List<Rotation> rotations,
-            Map<String, Person> people) {
-        this(
-                name,
-                scope,
-                location,
-                fallback,
-                rotations,
-                people,
-                Reporting.DEFAULT,
-                Optional.empty(),
-                Optional.empty());
-    }
-
     /// The person with this name or alias, in any case.
     public Optional<Person> find(String text) {
         return people.values().stream()

@@ -133,7 +133,7 @@ public final class Receipts {
         return replaced.map(known -> known.with(outcome));
     }
 
-    /// Uses released kinds, because older members cannot read an event of a new one.
+    /// Uses existing kinds, because a peer cannot read an event of a kind that it lacks.
     private Event event(Receipt receipt, String group, FollowUp.Ended outcome) {
         Optional<Reason> failure = outcome.state().failure();
         Event event =

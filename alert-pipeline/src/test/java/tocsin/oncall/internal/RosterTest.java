@@ -56,7 +56,16 @@ final class RosterTest {
 
     private static Roster roster(List<Rotation> rotations, ShiftOverride... overrides) {
         return new Roster(
-                new Schedule("db", Optional.empty(), BERLIN, "lead", rotations, Map.of()),
+                new Schedule(
+                        "db",
+                        Optional.empty(),
+                        BERLIN,
+                        "lead",
+                        rotations,
+                        Map.of(),
+                        Schedule.Reporting.DEFAULT,
+                        Optional.empty(),
+                        Optional.empty()),
                 List.of(overrides));
     }
 

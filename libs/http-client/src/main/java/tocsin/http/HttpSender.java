@@ -134,12 +134,8 @@ public final class HttpSender {
 
     /// Like [#whole], for a response of any duration from a URL whose path and query are not
     /// secret. The timeout limits each wait for data, and not the whole exchange.
-    public Whole download(Request request) throws IOException, InterruptedException {
-        return download(request, null);
-    }
-
-    /// Like [#download(Request)], but streams the body of a 200 response to `sink`, if that is
-    /// given.
+    ///
+    /// @param sink if given, gets the body of a 200 response as a stream
     public Whole download(Request request, @Nullable OutputStream sink)
             throws IOException, InterruptedException {
         Duration idle =

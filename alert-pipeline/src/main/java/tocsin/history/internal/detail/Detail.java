@@ -8,6 +8,7 @@ import tocsin.reason.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -168,6 +169,14 @@ public sealed interface Detail extends Description {
             int late,
             String templateError)
             implements Detail {
+        /// Stored in place of a reply, so these words must not change.
+        private static final String ONLY_LOGGED = "not sent: send_resolved is false";
+
+        /// Whether it only logged a resolution, for an integration without `send_resolved`.
+        public boolean isOnlyLogged() {
+            return reply.equals(ONLY_LOGGED);
+        }
+
         /// A delivery whose templates worked.
         public Sent(
                 String reply,
@@ -228,6 +237,25 @@ public sealed interface Detail extends Description {
         /// Ends the text of an attempt whose outcome is unknown. The stored format has no field for
         /// that, so these words must not change.
         public static final String MAY_HAVE_ARRIVED = "; the receiver may have accepted it";
+
+        private static final String SHADOW = "shadow mode";
+        private static final Pattern REJECTED =
+                Pattern.compile(
+                        "^notify retry canceled due to unrecoverable error after \\d+ attempts: ");
+
+        /// Reads an error that is stored only as text, as that of an outbox entry is.
+        public static Failed parse(String error) {
+            return new Failed(error, REJECTED.matcher(error).find(), isShadow(error));
+        }
+
+        static boolean isShadow(String reply) {
+            return reply.regionMatches(true, 0, SHADOW, 0, SHADOW.length());
+        }
+
+        /// The provider's or the network's part of the text.
+        public String cause() {
+            return REJECTED.matcher(text).replaceFirst("");
+        }
 
         /// Whether the receiver may have accepted the request, so that a retry may be a duplicate.
         public boolean mayHaveArrived() {

@@ -108,6 +108,13 @@ public final class DetailCodec {
         };
     }
 
+    /// The detail of a stored event that has only a text.
+    ///
+    /// @param kind as it is stored
+    public static Detail decodeText(String kind, String text) {
+        return ReleasedWording.read(kind, text);
+    }
+
     private static Detail attempt(FieldReader fields) {
         String why = fields.text();
         Optional<String> holder = fields.flag() ? Optional.of(fields.text()) : Optional.empty();

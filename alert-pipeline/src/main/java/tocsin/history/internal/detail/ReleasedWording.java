@@ -13,17 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// **The only code that reads sentences written for people.** Releases 0.1.0 to 0.3.0 stored no
-/// [Detail], so it is recovered from their wording. That wording is fixed: nothing here changes
-/// when a message does. What it does not recognise is [Detail.Unknown].
-///
-/// The error of an outbox entry is read here too. Those releases reject an entry with more fields,
-/// so it still has their form.
-public final class ReleasedWording {
-    private static final String SHADOW = "shadow mode";
-    private static final Pattern PERMANENT =
-            Pattern.compile(
-                    "^notify retry canceled due to unrecoverable error after \\d+ attempts: ");
+/// Reads the sentences of old events for [DetailCodec]. Releases 0.1.0 to 0.3.0 stored no [Detail],
+/// so it is recovered from their wording. That wording is fixed: nothing here changes when a
+/// message does. What it does not recognise is [Detail.Unknown].
+final class ReleasedWording {
     private static final Pattern UNLISTED = Pattern.compile(" \\(and \\d+ more alerts\\)$");
     private static final Pattern GROUPED = Pattern.compile("next flush (\\S+)");
     private static final Pattern EXPIRED = Pattern.compile("not refreshed since (\\S+)");
@@ -76,7 +69,7 @@ public final class ReleasedWording {
     /// The detail of a stored event that has none.
     ///
     /// @param kind as it is stored
-    public static Detail read(String kind, String stored) {
+    static Detail read(String kind, String stored) {
         String text = stored.endsWith(")") ? UNLISTED.matcher(stored).replaceFirst("") : stored;
         Optional<Detail> detail =
                 switch (kind) {
@@ -119,7 +112,7 @@ public final class ReleasedWording {
                                                     found.group(1),
                                                     number(found, 2),
                                                     number(found, 3)));
-                    case "retried", "failed" -> Optional.of(failure(text));
+                    case "retried", "failed" -> Optional.of(Detail.Failed.parse(text));
                     default -> Optional.empty();
                 };
         return detail.orElseGet(() -> new Detail.Unknown(text));
@@ -138,31 +131,11 @@ public final class ReleasedWording {
         return new Detail.Attempt(trigger, why, leaseHolder);
     }
 
-    /// Whether a delivery only logged a resolution, for an integration without `send_resolved`.
-    /// Every release records that in place of a reply.
-    public static boolean isOnlyLogged(Detail.Sent sent) {
-        return sent.reply().equals("not sent: send_resolved is false");
-    }
-
-    /// The error of a failed attempt or of an outbox entry.
-    public static Detail.Failed failure(String error) {
-        return new Detail.Failed(error, PERMANENT.matcher(error).find(), isShadow(error));
-    }
-
-    /// The provider's or the network's part of an outbox entry's error.
-    public static String cause(String error) {
-        return PERMANENT.matcher(error).replaceFirst("");
-    }
-
-    private static boolean isShadow(String reply) {
-        return reply.regionMatches(true, 0, SHADOW, 0, SHADOW.length());
-    }
-
     private static Detail sent(Matcher found) {
         List<Fingerprint> listed = found.group(4) == null ? List.of() : alerts(found.group(4), " ");
         return new Detail.Sent(
                 found.group(1),
-                isShadow(found.group(1)),
+                Detail.Failed.isShadow(found.group(1)),
                 found.group(2) == null
                         ? Optional.empty()
                         : Optional.of(new KeptAlerts(number(found, 2), number(found, 3), listed)),

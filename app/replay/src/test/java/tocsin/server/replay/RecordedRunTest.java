@@ -13,6 +13,7 @@ import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.history.DiskHistory;
 import tocsin.history.EventStore;
+import tocsin.history.HistorySettings;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.loop.VirtualLoop;
@@ -163,7 +164,7 @@ class RecordedRunTest {
                                     random.nextInt(10))));
         }
         var registry = new PrometheusRegistry();
-        try (var history = new DiskHistory(folder, 1 << 30, registry)) {
+        try (var history = new DiskHistory(folder, HistorySettings.standalone(1 << 30), registry)) {
             var pipeline =
                     new AlertPipeline(
                             new AlertPipeline.Parts(

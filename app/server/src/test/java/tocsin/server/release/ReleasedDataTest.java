@@ -23,6 +23,7 @@ import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.history.DiskHistory;
 import tocsin.history.Event;
+import tocsin.history.HistorySettings;
 import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.IncidentSchema;
@@ -322,7 +323,9 @@ final class ReleasedDataTest {
     @EnumSource
     void historyHasItsEvents(Source from) throws Exception {
         extract(from);
-        try (var history = new DiskHistory(data.resolve("history"), 1 << 20, registry)) {
+        try (var history =
+                new DiskHistory(
+                        data.resolve("history"), HistorySettings.standalone(1 << 20), registry)) {
             List<Event> events = history.find(_ -> true, 100);
             assertThat(kinds(events, DISK_FULL))
                     .containsExactly("received", "grouped", "claimed", "delivered", "acknowledged");

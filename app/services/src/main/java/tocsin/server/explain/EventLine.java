@@ -4,7 +4,6 @@ import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
@@ -34,7 +33,7 @@ public record EventLine(
     /// The event's type for people. It is `delivered` only if a receiver was contacted.
     public String title() {
         return event.description() instanceof Detail.Sent sent
-                        && (sent.shadow() || ReleasedWording.isOnlyLogged(sent))
+                        && (sent.shadow() || sent.isOnlyLogged())
                 ? "recorded"
                 : event.kind().type();
     }

@@ -8,7 +8,6 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.internal.Rejection;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
@@ -279,8 +278,7 @@ final class PastState {
             open.add(destination);
             statuses.put(destination, DeliveryStatus.sent(event.receiverName(), event.at()));
         } else if ((recovered || !statuses.containsKey(destination))
-                && !(event.description() instanceof Detail.Sent sent
-                        && ReleasedWording.isOnlyLogged(sent))) {
+                && !(event.description() instanceof Detail.Sent sent && sent.isOnlyLogged())) {
             statuses.put(
                     destination, DeliveryStatus.resolutionSent(event.receiverName(), event.at()));
         }

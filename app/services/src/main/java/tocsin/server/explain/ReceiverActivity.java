@@ -6,7 +6,6 @@ import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.StoredEvent;
 import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.ReleasedWording;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -94,7 +93,7 @@ final class ReceiverActivity {
         return event.kind() == Event.Kind.DELIVERED
                 && event.description() instanceof Detail.Sent sent
                 && !sent.shadow()
-                && !ReleasedWording.isOnlyLogged(sent);
+                && !sent.isOnlyLogged();
     }
 
     private void count(Event notification) {

@@ -12,6 +12,7 @@ import tocsin.history.Event;
 import tocsin.history.Event.Kind;
 import tocsin.history.EventData;
 import tocsin.history.EventStore;
+import tocsin.history.HistorySettings;
 import tocsin.history.internal.Rejection;
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.KeptAlerts;
@@ -231,7 +232,9 @@ final class PastReasonsTest {
     void whatShadowModeRecordedCountsNowhereAsSent() throws Exception {
         assertThat(reason(RECEIVED, GROUPED, RECORDED, resolved(40)))
                 .isEqualTo(Reason.SHADOW_RECORDED);
-        try (var history = new DiskHistory(folder, 1 << 20, new PrometheusRegistry())) {
+        try (var history =
+                new DiskHistory(
+                        folder, HistorySettings.standalone(1 << 20), new PrometheusRegistry())) {
             Event copy =
                     inGroup(30, Kind.DELIVERED, "pager/webhook[1]", RECORDED.description())
                             .with(RECORDED.data());

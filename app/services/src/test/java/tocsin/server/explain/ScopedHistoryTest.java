@@ -15,6 +15,7 @@ import tocsin.history.Event.Kind;
 import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
+import tocsin.history.HistorySettings;
 import tocsin.history.StoredEvent;
 import tocsin.history.internal.detail.Detail;
 import tocsin.history.internal.detail.KeptAlerts;
@@ -47,7 +48,9 @@ final class ScopedHistoryTest {
 
     /// What the shop sees of these events, which must say nothing about the bank's alert.
     private List<Event> visible(Event... events) throws IOException {
-        try (var history = new DiskHistory(folder, 1 << 20, new PrometheusRegistry())) {
+        try (var history =
+                new DiskHistory(
+                        folder, HistorySettings.standalone(1 << 20), new PrometheusRegistry())) {
             Stream.of(OWN, FOREIGN)
                     .forEach(alert ->
                             history.add(Event.of(AT.minusSeconds(1), Kind.RECEIVED, alert, "")));

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 /// late samples neither hides nor adds a page. A hold can join several incidents of a rule into
 /// one, so the gaps between them are kept too. Confined to the pipeline's loop.
 public final class Holds {
-    /// Rules repeat a hold with each refresh. One that a member of an earlier release has ended
-    /// lapses after this time.
+    /// Rules repeat a hold with each refresh. One that is not repeated lapses after this time.
     static final Duration VALIDITY = Duration.ofMinutes(5);
 
     private static final int MAX_GAPS = 120;
