@@ -103,19 +103,19 @@ public final class FaultyDisk {
         Path real();
     }
 
-    private static Object unwrap(Object any) {
+    private static Object withoutProxy(Object any) {
         return any instanceof Wrapped wrapped ? wrapped.real() : any;
     }
 
     private static Path real(Path any) {
-        return (Path) unwrap(any);
+        return (Path) withoutProxy(any);
     }
 
     private Object call(Path real, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {
             case "real" -> real;
             case "getFileSystem" -> provider.fileSystem;
-            case "equals" -> real.equals(unwrap(arguments[0]));
+            case "equals" -> real.equals(withoutProxy(arguments[0]));
             default -> delegate(real, method, arguments);
         };
     }
@@ -123,7 +123,7 @@ public final class FaultyDisk {
     private Object delegate(Path real, Method method, Object[] arguments) throws Throwable {
         Object[] plain = arguments == null ? new Object[0] : arguments.clone();
         for (int i = 0; i < plain.length; i++) {
-            plain[i] = unwrap(plain[i]);
+            plain[i] = withoutProxy(plain[i]);
         }
         try {
             Object result = method.invoke(real, plain);
