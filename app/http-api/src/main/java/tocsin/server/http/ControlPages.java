@@ -24,11 +24,6 @@ public final class ControlPages {
     private final HealthCheckRegistry readiness;
     private final Supplier<Optional<String>> warning;
 
-    /// The endpoints of a server that is always ready.
-    public ControlPages(Reloading reloading) {
-        this(reloading, new HealthCheckRegistry(), Optional::empty);
-    }
-
     /// The endpoints of a server that is ready while all checks in `readiness` pass.
     ///
     /// @param warning a problem that the liveness page shows without failing

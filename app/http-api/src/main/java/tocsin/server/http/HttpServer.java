@@ -31,17 +31,6 @@ public final class HttpServer implements AutoCloseable {
         this.jetty = jetty;
     }
 
-    /// Starts a server without TLS or authentication.
-    ///
-    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
-    ///   wrappers around all requests
-    /// @throws Exception if an address cannot be bound
-    public static HttpServer start(
-            HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
-            throws Exception {
-        return start(settings, WebSecurity.OPEN, resources, metrics);
-    }
-
     /// Starts a server.
     ///
     /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty

@@ -55,7 +55,10 @@ class ClientWatchTest {
                 new HttpSettings(
                         List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
         return HttpServer.start(
-                settings, List.of(new Errors(List.of()), new Work()), new PrometheusRegistry());
+                settings,
+                WebSecurity.OPEN,
+                List.of(new Errors(List.of()), new Work()),
+                new PrometheusRegistry());
     }
 
     @AfterEach

@@ -40,11 +40,15 @@ class HttpServerTest {
                         Duration.ZERO);
         return HttpServer.start(
                 settings,
+                WebSecurity.OPEN,
                 List.of(
                         new Errors(List.of()),
-                        new ControlPages(() -> {
-                            throw new ReloadException("line 3: no");
-                        }),
+                        new ControlPages(
+                                () -> {
+                                    throw new ReloadException("line 3: no");
+                                },
+                                new HealthCheckRegistry(),
+                                Optional::empty),
                         new MetricsPage(metrics)),
                 metrics);
     }
@@ -173,7 +177,12 @@ class HttpServerTest {
         var settings = new HttpSettings(List.of(any, any), "", 8, Duration.ZERO);
         try (var server =
                 HttpServer.start(
-                        settings, List.of(new ControlPages(() -> {})), new PrometheusRegistry())) {
+                        settings,
+                        WebSecurity.OPEN,
+                        List.of(
+                                new ControlPages(
+                                        () -> {}, new HealthCheckRegistry(), Optional::empty)),
+                        new PrometheusRegistry())) {
             assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
         } finally {
             log.detachAppender(warnings);

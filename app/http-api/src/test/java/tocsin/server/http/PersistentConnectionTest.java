@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.codahale.metrics.health.HealthCheckRegistry;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import jakarta.ws.rs.POST;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Keep-alive, pipelining and fragmented requests on one HTTP/1.1 connection.
@@ -54,7 +57,11 @@ class PersistentConnectionTest {
         server =
                 LoopbackServer.start(
                         "/x",
-                        List.of(new Errors(List.of()), posts, new ControlPages(() -> {})),
+                        List.of(
+                                new Errors(List.of()),
+                                posts,
+                                new ControlPages(
+                                        () -> {}, new HealthCheckRegistry(), Optional::empty)),
                         new PrometheusRegistry());
     }
 

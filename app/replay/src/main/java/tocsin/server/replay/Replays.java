@@ -52,16 +52,6 @@ public final class Replays implements AutoCloseable {
             Optional<String> routing,
             long parsedBytes,
             Optional<Scope> scope) {
-        /// A request from someone without a scope.
-        public ReplayRequest(
-                Input input,
-                Change after,
-                Optional<Change> before,
-                Optional<Rules> rules,
-                Optional<String> routing,
-                long parsedBytes) {
-            this(input, after, before, rules, routing, parsedBytes, Optional.empty());
-        }
 
         private boolean isWithin(Optional<Scope> reader) {
             return reader.isEmpty() || scope.filter(reader.get()::includes).isPresent();

@@ -45,7 +45,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
                 Optional.of(change(RUNS)),
                 rules,
                 config,
-                0);
+                0,
+                Optional.empty());
     }
 
     private static Change change(String text) {

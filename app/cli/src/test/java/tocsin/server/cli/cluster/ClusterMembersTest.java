@@ -12,6 +12,7 @@ import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.cli.CliRun;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.WebSecurity;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -56,7 +57,8 @@ class ClusterMembersTest {
                 new ClusterResource(
                         () -> MESH, () -> List.of(unreachable), () -> "ready", List::of, "1");
         try (HttpServer server =
-                HttpServer.start(settings, List.of(cluster), new PrometheusRegistry())) {
+                HttpServer.start(
+                        settings, WebSecurity.OPEN, List.of(cluster), new PrometheusRegistry())) {
             String url = "http://127.0.0.1:" + server.addresses().getFirst().getPort();
             assertThat(CliRun.of("cluster", "members", "--alertmanager.url=" + url))
                     .isEqualTo(

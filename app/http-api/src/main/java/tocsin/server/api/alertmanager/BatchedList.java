@@ -20,10 +20,4 @@ public interface BatchedList<T> {
         }
         return all;
     }
-
-    /// Wraps a list as a single batch.
-    static <T> BatchedList<T> of(List<T> all) {
-        var left = new ArrayList<>(List.of(all));
-        return () -> left.isEmpty() ? List.of() : left.removeFirst();
-    }
 }

@@ -38,7 +38,6 @@ final class EncryptedCookies {
     /// Browsers silently drop cookies above 4,096 bytes, including the name.
     private static final int MAX_LENGTH = 4_000;
 
-    private static final long CLOCK_SKEW_SECONDS = 60;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Oidc config;
@@ -119,14 +118,11 @@ final class EncryptedCookies {
         }
     }
 
-    /// A cookie of release 0.2.0 has no `iat`, so only its remaining time can be limited.
+    /// A lifetime that has been shortened also applies to the cookies issued before.
     private boolean isValid(JsonNode content, Duration lifetime) {
         long now = clock.instant().getEpochSecond();
-        long end = content.path("exp").asLong();
-        return now < end
-                && (content.has("iat")
-                        ? now - content.path("iat").asLong() < lifetime.toSeconds()
-                        : end - now <= lifetime.toSeconds() + CLOCK_SKEW_SECONDS);
+        return now < content.path("exp").asLong()
+                && now - content.path("iat").asLong() < lifetime.toSeconds();
     }
 
     /// Differs for each cookie name, provider and client, so a value is valid only where it was

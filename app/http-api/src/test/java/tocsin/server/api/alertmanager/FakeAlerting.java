@@ -40,7 +40,7 @@ public final class FakeAlerting implements Alerting {
 
     @Override
     public BatchedList<AlertView> alerts(AlertFilter filter) {
-        return BatchedList.of(views(filter));
+        return oneBatch(views(filter));
     }
 
     private List<AlertView> views(AlertFilter filter) {
@@ -59,7 +59,7 @@ public final class FakeAlerting implements Alerting {
         if (!views.isEmpty()) {
             all.add(new GroupView(Labels.of("alertname", "A"), "team-x", Labels.EMPTY, views));
         }
-        return BatchedList.of(all);
+        return oneBatch(all);
     }
 
     @Override
@@ -107,5 +107,10 @@ public final class FakeAlerting implements Alerting {
     @Override
     public String configuration() {
         return "route:\n  receiver: team-x\n";
+    }
+
+    private static <T> BatchedList<T> oneBatch(List<T> all) {
+        var left = new ArrayList<>(List.of(all));
+        return () -> left.isEmpty() ? List.of() : left.removeFirst();
     }
 }

@@ -19,6 +19,7 @@ import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.WebSecurity;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 
@@ -191,6 +192,10 @@ final class QueryHandlersTest {
                 .allMatch(handler -> handler.route().role() == Role.VIEWER);
         // A limit of zero concurrent GET requests shows that queries are exempt from it.
         var listen = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        return HttpServer.start(new HttpSettings(listen, "", 0, Duration.ZERO), resources, metrics);
+        return HttpServer.start(
+                new HttpSettings(listen, "", 0, Duration.ZERO),
+                WebSecurity.OPEN,
+                resources,
+                metrics);
     }
 }

@@ -10,6 +10,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import com.codahale.metrics.health.HealthCheckRegistry;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.eclipse.jetty.http2.frames.FrameType;
@@ -47,6 +49,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -101,7 +104,8 @@ class WebSecurityTest {
                         LiveWebConfig.open(write(text), SecuredServer.offline(), metrics),
                         List.of(
                                 new Errors(List.of()),
-                                new ControlPages(() -> {}),
+                                new ControlPages(
+                                        () -> {}, new HealthCheckRegistry(), Optional::empty),
                                 new MetricsPage(metrics)),
                         metrics);
     }

@@ -28,8 +28,7 @@ public record ClusterOverview(
     private static final int HASH_DIGITS = 8;
     private static final int MAX_LISTED_GROUPS = 5;
 
-    /// A live member. It has no configuration while it starts or stops, or if it runs release
-    /// 0.1.0.
+    /// A live member. It has no configuration while it starts or stops.
     public record Member(
             String name,
             String address,
