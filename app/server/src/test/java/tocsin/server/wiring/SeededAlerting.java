@@ -127,7 +127,7 @@ final class SeededAlerting {
                                                                             Map.of(
                                                                                     "receiver",
                                                                                     "chat"))),
-                                                    receiver + " did not apply, because its child"),
+                                                    "so its parent does not notify " + receiver),
                                     () ->
                                             after(
                                                     () ->

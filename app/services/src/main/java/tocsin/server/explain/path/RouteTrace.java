@@ -42,7 +42,7 @@ final class RouteTrace {
     }
 
     private void visit(RoutePath path, List<Unmet> unmet) {
-        Optional<RoutePath> firstMatch = Optional.empty();
+        boolean hasMatchingChild = false;
         Optional<RoutePath> stop = Optional.empty();
         for (Route child : path.route().children()) {
             RoutePath below = path.to(child);
@@ -58,33 +58,14 @@ final class RouteTrace {
                 visit(below, all);
             }
             if (failing.isEmpty()) {
-                firstMatch = firstMatch.or(() -> Optional.of(below));
+                hasMatchingChild = true;
                 stop = stop.or(() -> Optional.of(below).filter(_ -> !child.continues()));
             }
         }
         if (matched.contains(path.route())) {
             taken.add(path);
-        } else if (firstMatch.isEmpty()) {
+        } else if (!hasMatchingChild) {
             candidates.add(new Candidate(path, unmet));
-        } else if (unmet.isEmpty() && (path.top().isPresent() || stop.isEmpty())) {
-            candidates.add(
-                    new Candidate(
-                            path,
-                            List.of(
-                                    new Unmet(
-                                            "its child "
-                                                    + (config.shows(firstMatch.get())
-                                                            ? Words.matchers(
-                                                                    firstMatch
-                                                                            .get()
-                                                                            .route()
-                                                                            .matchers())
-                                                            : "route")
-                                                    + " matches and takes its place"
-                                                    + (stop.isEmpty()
-                                                            ? ", even with continue: true"
-                                                            : ""),
-                                            false))));
         }
     }
 
@@ -150,7 +131,10 @@ final class RouteTrace {
         taken.forEach(path -> findings.add(weighed(Stage.ROUTE.decided(decision(path)), path)));
         Stream<NearMiss> routes =
                 candidates.stream()
-                        .filter(each -> makesADifference(each) && config.shows(each.path()))
+                        .filter(each ->
+                                makesADifference(each)
+                                        && config.shows(each.path())
+                                        && !isForAnotherValue(each))
                         .filter(each ->
                                 nearMiss(each).isSlight()
                                         || (otherTeam(each).isEmpty() && !isAlternative(each)))
@@ -168,6 +152,30 @@ final class RouteTrace {
                                         true));
         findings.addAll(NearMiss.closest(Stage.ROUTE, Stream.concat(routes, unused)));
         return findings;
+    }
+
+    /// Whether a route wants one value of a label, while a route that the alert took names the
+    /// alert's own. The two values then differ on purpose, however alike they look.
+    private boolean isForAnotherValue(Candidate candidate) {
+        return failing(candidate).stream()
+                .anyMatch(failed ->
+                        namesValue(failed, failed.value())
+                                && taken.stream()
+                                        .flatMap(path -> path.matchers().stream())
+                                        .anyMatch(own ->
+                                                own.name().equals(failed.name())
+                                                        && namesValue(
+                                                                own,
+                                                                alert.labels().get(own.name()))));
+    }
+
+    private static boolean namesValue(Matcher matcher, String value) {
+        return value.matches("[\\w|-]+")
+                && switch (matcher.type()) {
+                    case EQUAL -> matcher.value().equals(value) && !value.contains("|");
+                    case MATCHES -> ("|" + matcher.value() + "|").contains("|" + value + "|");
+                    default -> false;
+                };
     }
 
     /// Whether a route is for other values of a label by which the alert was routed, or for another
