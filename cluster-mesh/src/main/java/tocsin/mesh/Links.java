@@ -29,6 +29,22 @@ public interface Links {
         return 0;
     }
 
+    /// A member that should be live, and is not.
+    ///
+    /// @param name empty if it has never answered
+    /// @param hasLeft whether it was stopped, although its address is still configured
+    record Absent(String name, String address, boolean hasLeft) {
+        /// Such as `b at 10.0.0.2:9094`.
+        public String text() {
+            return name.isEmpty() ? address : name + " at " + address;
+        }
+    }
+
+    /// The configured peers and failed members that are not live, by address.
+    default List<Absent> absent() {
+        return List.of();
+    }
+
     /// The number of members that disappeared without leaving and have not returned.
     default int failed() {
         return 0;

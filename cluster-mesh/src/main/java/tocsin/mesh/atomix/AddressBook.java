@@ -1,5 +1,8 @@
 package tocsin.mesh.atomix;
 
+import com.google.common.collect.Iterables;
+
+import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.atomix.Handshake.Failure;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -103,6 +107,26 @@ final class AddressBook {
             }
             peers.remove(self);
             return peers.size() + silent;
+        }
+
+        /// Those behind the seeds and the dead addresses that are not live.
+        List<Links.Absent> absent(
+                Seeds.Named seeds, List<String> dead, Set<String> live, Predicate<String> isLeft) {
+            var absent = new TreeMap<String, Links.Absent>();
+            for (String seed : Iterables.concat(seeds.all(), dead)) {
+                Identity member = answers.get(seed);
+                String address = member == null ? seed : member.address();
+                boolean isOwn = member == null ? seeds.local().contains(seed) : member.equals(self);
+                if (!isOwn && !live.contains(address)) {
+                    absent.put(
+                            address,
+                            new Links.Absent(
+                                    member == null ? "" : member.name(),
+                                    address,
+                                    hasLeft(seed, isLeft)));
+                }
+            }
+            return List.copyOf(absent.values());
         }
 
         private boolean hasLeft(String seed, Predicate<String> isLeft) {

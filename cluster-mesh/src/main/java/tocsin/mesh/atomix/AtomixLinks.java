@@ -176,6 +176,17 @@ public final class AtomixLinks implements Links, AutoCloseable {
                 .peersAt(seeds.named(), address -> formerAddresses.isLeft(address, this::expected));
     }
 
+    @Override
+    public List<Absent> absent() {
+        return membership
+                .addressBook()
+                .absent(
+                        seeds.named(),
+                        membership.missing(),
+                        addresses(),
+                        address -> formerAddresses.isLeft(address, this::expected));
+    }
+
     private Set<String> expected() {
         Set<String> expected = addresses();
         expected.addAll(membership.missing());

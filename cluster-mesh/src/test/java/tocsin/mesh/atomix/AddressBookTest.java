@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.atomix.Handshake.Failure;
@@ -26,6 +27,17 @@ final class AddressBookTest {
 
     private final AddressBook book = new AddressBook(SELF, Duration.ofSeconds(30));
     private long now;
+
+    @Test
+    void aConfiguredPeerThatIsNotLiveIsNamed() {
+        book.dialled("b:1", B, now);
+        book.dialled("alias:1", B, now);
+        assertThat(snapshot().absent(SEEDS, List.of(), Set.of("b:1"), _ -> false)).isEmpty();
+        assertThat(snapshot().absent(SEEDS, List.of(), Set.of(), _ -> true))
+                .containsExactly(new Links.Absent(B.name(), "b:1", true));
+        assertThat(snapshot().absent(SEEDS, List.of("c:1"), Set.of("b:1"), _ -> false))
+                .containsExactly(new Links.Absent("", "c:1", false));
+    }
 
     @Test
     void theCauseIsWhatAnswersAtTheAdvertisedAddress() {

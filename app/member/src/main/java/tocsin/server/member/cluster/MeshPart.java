@@ -371,6 +371,11 @@ public final class MeshPart {
         return missing.unreachable();
     }
 
+    /// The members that should be live, and are not.
+    public List<Links.Absent> absentPeers() {
+        return links.absent();
+    }
+
     /// The advertised `host:port`; empty if clustering is off.
     public Optional<String> address() {
         return connection.address();

@@ -1,6 +1,7 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
+import tocsin.mesh.Links;
 import tocsin.problem.internal.Absence;
 import tocsin.problem.internal.Absences;
 import tocsin.problem.internal.Detector;
@@ -9,15 +10,24 @@ import tocsin.problem.internal.Problem.State;
 import tocsin.problem.internal.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Finds unreachable peers. One raises an alert if it has vanished without leaving, or runs and
-/// cannot be reached. An address that never answered may be left over from scaling down.
+/// cannot be reached. An address that never answered may be left over from scaling down. One that
+/// was stopped, and is still configured, is listed once it has been away for longer than a restart
+/// takes.
 final class LostPeers implements Detector {
     private static final String PEERS = "peers";
 
+    private static final Duration RESTART_TIME = Duration.ofMinutes(10);
+
+    private final Map<String, Instant> stoppedSince = new HashMap<>();
     private final MeshPart mesh;
     private final Absences absences;
     private final boolean areListed;
@@ -40,6 +50,7 @@ final class LostPeers implements Detector {
 
     @Override
     public List<Problem> find(Instant now) {
+        List<Problem> stopped = stopped(now);
         var count = new Count(mesh.peers().size(), mesh.unreachablePeers());
         boolean hasVanished = count.live() < normal.live() && count.missing() > normal.missing();
         if (!hasVanished && count.equals(previous)) {
@@ -55,7 +66,7 @@ final class LostPeers implements Detector {
             }
         }
         if (count.missing() == 0) {
-            return List.of();
+            return stopped;
         }
         Optional<String> cause =
                 mesh.reachability().unreachable().stream().findFirst().map(peer -> peer.message());
@@ -77,6 +88,32 @@ final class LostPeers implements Detector {
                                         "Check the members that `tocsin cluster show` lacks. If one"
                                             + " is gone for good, remove it from --cluster.peer")
                                 + "."));
+    }
+
+    private List<Problem> stopped(Instant now) {
+        List<Links.Absent> left =
+                mesh.absentPeers().stream().filter(Links.Absent::hasLeft).toList();
+        stoppedSince.keySet().retainAll(left.stream().map(Links.Absent::address).toList());
+        left.forEach(peer -> stoppedSince.putIfAbsent(peer.address(), now));
+        String overdue =
+                left.stream()
+                        .filter(peer ->
+                                !now.isBefore(
+                                        stoppedSince
+                                                .getOrDefault(peer.address(), now)
+                                                .plus(RESTART_TIME)))
+                        .map(Links.Absent::text)
+                        .collect(Collectors.joining(", "));
+        return overdue.isEmpty()
+                ? List.of()
+                : List.of(
+                        new Problem(
+                                ProblemKind.PEER_LOST,
+                                Labels.EMPTY,
+                                State.QUIET,
+                                "Cluster degraded: stopped for over ten minutes: " + overdue,
+                                "Start it. If it is gone for good, remove it from"
+                                        + " --cluster.peer."));
     }
 
     private static String summary(Count count) {
