@@ -92,7 +92,7 @@ record Discord(
 
     @Override
     public Preview preview(SendRequest request, Renderer plain) throws InterruptedException {
-        return embed(request, escaping(plain)).preview().get();
+        return embed(request, escaping(plain)).preview().get().after(plain.text(content));
     }
 
     @Override

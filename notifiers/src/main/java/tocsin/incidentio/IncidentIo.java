@@ -9,16 +9,18 @@ import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
 import tocsin.labels.Labels;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,13 +41,22 @@ record IncidentIo(
         Duration timeout,
         String externalUrl,
         Map<String, String> metadata)
-        implements Provider {
+        implements Previewable {
     private static final int MAX_ANNOTATION_BYTES = 4_096;
     private static final int MAX_BYTES = 512 * 1024;
 
     @Override
     public boolean mayReorderEvents() {
         return true;
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(
+                "Payload, without metadata",
+                new String(
+                        new WebhookBody(request.notification(), maxAlerts, externalUrl).bytes("1"),
+                        StandardCharsets.UTF_8));
     }
 
     @Override

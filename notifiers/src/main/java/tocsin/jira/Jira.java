@@ -6,11 +6,12 @@ import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.WordingException;
 import tocsin.jira.JiraApi.AttemptFailedException;
 import tocsin.jira.JiraSettings.Transitions;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -27,10 +28,17 @@ import java.util.Set;
 
 /// Maintains one issue for each group, identified by a label with the group's hash. The issue is
 /// created, updated, resolved and reopened as the group changes.
-record Jira(HttpSender sender, JiraSettings settings) implements Provider {
+record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
     /// The fields that place an issue, restrict access to it and let it be found again.
     private static final Set<String> ESSENTIAL =
             Set.of("project", "issuetype", "summary", "labels", "security");
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(
+                render.required(settings.summary().field()),
+                render.text(settings.description().field()));
+    }
 
     @Override
     public Delivery send(SendRequest request, Renderer render)

@@ -9,12 +9,13 @@ import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
 
@@ -25,11 +26,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Posts a message with attachments to a Mattermost webhook.
-record Mattermost(HttpSender sender, Secret url, Post post) implements Provider {
+record Mattermost(HttpSender sender, Secret url, Post post) implements Previewable {
     private static final TextLimit TEXT = new TextLimit(16_383, Unit.CHARACTERS);
     private static final TextLimit ATTACHMENT_TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
     private static final Set<String> CONTENT =
@@ -68,6 +72,21 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
 
     /// The priority of a post.
     record Priority(String priority, boolean requestedAck, boolean persistent) {}
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        Stream<MessageField> attached =
+                post.attachments().stream()
+                        .flatMap(each ->
+                                Stream.of("pretext", "title", "text").map(each.texts()::get))
+                        .filter(Objects::nonNull);
+        return Preview.of(
+                "",
+                Stream.concat(Stream.of(post.text()), attached)
+                        .map(render::text)
+                        .filter(text -> !text.isBlank())
+                        .collect(Collectors.joining("\n")));
+    }
 
     @Override
     public Delivery send(SendRequest request, Renderer plain)

@@ -2,8 +2,9 @@ package tocsin.msteams;
 
 import tocsin.integration.JsonObject;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
@@ -18,9 +19,15 @@ record Connector(
         MessageField summary,
         MessageField text,
         CardButtons buttons)
-        implements Provider {
+        implements Previewable {
     private static final String RED = "8C1A1A";
     private static final String GREEN = "2DC72D";
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        String body = render.text(text);
+        return Preview.of(render.title(title, body), body);
+    }
 
     @Override
     public Delivery send(SendRequest request, Renderer render)

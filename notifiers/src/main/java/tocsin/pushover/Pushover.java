@@ -13,13 +13,14 @@ import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
@@ -52,7 +53,7 @@ record Pushover(
         Optional<Boolean> acknowledge,
         RequestSlots slots,
         RecentRefusals refusals)
-        implements Provider, FollowUp.Alarm {
+        implements Previewable, FollowUp.Alarm {
     private static final Duration RECEIPT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
     private static final String BUSY = "earlier requests to Pushover have not finished";
@@ -96,6 +97,11 @@ record Pushover(
         HTML,
         /// A fixed-width font.
         MONOSPACE
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(render.text(texts.title()), render.required(texts.message()));
     }
 
     @Override

@@ -12,12 +12,13 @@ import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -33,7 +34,7 @@ import java.util.Map;
 
 /// Posts a message with one attachment to Rocket.Chat.
 record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, MessageTemplates texts)
-        implements Provider {
+        implements Previewable {
     private static final int TITLE_RUNES = 1024;
     private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
 
@@ -66,6 +67,14 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
 
     /// A button.
     record Action(String text, String url, String message) {}
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        String body = render.text(texts.text());
+        return Preview.of(
+                render.title(texts.title(), body),
+                (render.text(texts.messageText()) + "\n" + body).strip());
+    }
 
     @Override
     public Delivery send(SendRequest request, Renderer plain)

@@ -8,13 +8,14 @@ import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Settings;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
@@ -33,7 +34,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Publishes to a topic, a phone or an endpoint of Amazon SNS.
-final class Sns implements Provider {
+final class Sns implements Previewable {
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_PHONE_BYTES = 1600;
     private static final int SUBJECT_RUNES = 99;
@@ -74,6 +75,11 @@ final class Sns implements Provider {
     @Override
     public String targetTemplate() {
         return texts.apiUrl();
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(render.text(texts.subject()), render.required(texts.message()));
     }
 
     @Override

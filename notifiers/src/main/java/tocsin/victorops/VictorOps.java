@@ -9,12 +9,13 @@ import tocsin.integration.Answers;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
 
 /// Opens an incident with the group's hash as its ID, and closes it when the group resolves.
 record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
-        implements Provider {
+        implements Previewable {
     private static final TextLimit STATE = new TextLimit(20_480, Unit.CHARACTERS);
     private static final Set<String> TYPES = Set.of("INFO", "WARNING", "CRITICAL");
 
@@ -57,6 +58,12 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
     @Override
     public boolean mayReorderEvents() {
         return true;
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        String state = render.fit(render.text(texts.stateMessage()), STATE);
+        return Preview.of(render.title(texts.entityDisplayName(), state), state);
     }
 
     @Override

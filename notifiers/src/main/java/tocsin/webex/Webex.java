@@ -6,11 +6,12 @@ import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
 
@@ -19,8 +20,14 @@ import java.net.URI;
 import java.time.Duration;
 
 /// Posts a Markdown message to a Webex room.
-record Webex(HttpSender sender, URI url, String roomId, MessageField message) implements Provider {
+record Webex(HttpSender sender, URI url, String roomId, MessageField message)
+        implements Previewable {
     private static final TextLimit MESSAGE = new TextLimit(7439, Unit.BYTES);
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of("", render.fit(render.required(message), MESSAGE));
+    }
 
     @Override
     public Delivery send(SendRequest request, Renderer plain)

@@ -5,17 +5,19 @@ import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
 import tocsin.integration.Answers;
 import tocsin.integration.Json;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Structured;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Objects;
@@ -36,7 +38,19 @@ record Webhook(
         Optional<Structured> payload,
         String externalUrl,
         AtomicReference<String> lastUrl)
-        implements Provider {
+        implements Previewable {
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(
+                "Payload",
+                payload.isPresent()
+                        ? "A payload of your own is not shown, because it can contain a credential."
+                        : new String(
+                                new WebhookBody(request.notification(), maxAlerts, externalUrl)
+                                        .bytes("4"),
+                                StandardCharsets.UTF_8));
+    }
+
     @Override
     public Delivery send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {

@@ -12,12 +12,13 @@ import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -38,7 +39,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Sends a WeChat Work message, caching the access token for two hours.
-final class WeChat implements Provider {
+final class WeChat implements Previewable {
     private static final Duration TOKEN_LIFE = Duration.ofHours(2);
     private static final TextLimit MESSAGE = new TextLimit(2_048, Unit.BYTES);
     private static final Set<Long> INVALID_TOKEN = Set.of(40_001L, 40_014L, 42_001L);
@@ -80,6 +81,11 @@ final class WeChat implements Provider {
         this.secret = secret;
         this.texts = texts;
         this.clock = clock;
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of("", render.fit(render.required(texts.message()), MESSAGE));
     }
 
     @Override

@@ -18,6 +18,7 @@ import tocsin.integration.ProviderNotifier;
 import tocsin.layout.internal.ExampleAlerts;
 import tocsin.layout.internal.MessageProvider;
 import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
@@ -68,6 +69,28 @@ final class LayoutsTest {
 
     private static int bytes(Sink.Request request) {
         return request.body().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    @Test
+    void everyKindHasAPreviewOfItsAlerts() throws Exception {
+        String url = "http://127.0.0.1:1";
+        assertThat(Subjects.ALL).isNotEmpty();
+        for (Subjects.Subject subject : Subjects.ALL) {
+            var notifier =
+                    (ProviderNotifier)
+                            Fixtures.read(
+                                    subject.factory().apply(url),
+                                    Fixtures.withTemplates(),
+                                    subject.settings().replace("URL", url));
+            Preview preview =
+                    ((Previewable) notifier.provider())
+                            .preview(
+                                    SendRequest.first(PODS),
+                                    notifier.previewRenderer(PODS, _ -> {}));
+            assertThat(preview.toString())
+                    .as(subject.name())
+                    .containsAnyOf(PODS.alerts().getFirst().name(), "[FIRING:2]");
+        }
     }
 
     @Test

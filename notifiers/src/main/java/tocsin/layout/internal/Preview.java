@@ -32,6 +32,13 @@ public record Preview(String subject, List<Paragraph> paragraphs, String html) {
         SMALL
     }
 
+    /// This message below a text of its own, which can be empty.
+    public Preview after(String text) {
+        var all = new ArrayList<>(of(subject, text).paragraphs());
+        all.addAll(paragraphs);
+        return new Preview(subject, all, html);
+    }
+
     /// That of a subject and a text, which can be empty.
     public static Preview of(String subject, String text) {
         return new Preview(

@@ -7,10 +7,11 @@ import tocsin.integration.Answers;
 import tocsin.integration.Degradation;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
-import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
+import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
@@ -39,7 +40,7 @@ record Twilio(
         Optional<Callback> callback,
         Duration ringing,
         Duration gap)
-        implements Provider, FollowUp {
+        implements Previewable, FollowUp {
     /// Escaping can make a text five times as long, and TwiML may have 4,000 characters.
     private static final TextLimit SPOKEN = new TextLimit(600, TextLimit.Unit.UTF16);
 
@@ -61,6 +62,13 @@ record Twilio(
         Mode(String resource) {
             this.resource = resource;
         }
+    }
+
+    @Override
+    public Preview preview(SendRequest request, Renderer render) {
+        return Preview.of(
+                mode == Mode.CALL ? "Call" : "SMS",
+                words(request, mode == Mode.CALL ? SPOKEN : WRITTEN, render));
     }
 
     @Override

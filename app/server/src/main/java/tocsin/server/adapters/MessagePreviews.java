@@ -6,6 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.layout.internal.Layout;
 import tocsin.layout.internal.MessageProvider;
 import tocsin.layout.internal.Preview;
+import tocsin.layout.internal.Previewable;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Renders a receiver's messages as its first notification of some alerts.
 final class MessagePreviews {
@@ -31,7 +33,9 @@ final class MessagePreviews {
                             .filter(alert -> each.sendResolved() || !alert.isResolved(about.now()))
                             .toList();
             if (each.notifier() instanceof ProviderNotifier notifier
-                    && notifier.provider() instanceof MessageProvider provider) {
+                    && notifier.provider() instanceof Previewable provider) {
+                Optional<Layout> layout =
+                        MessageProvider.of(notifier).flatMap(MessageProvider::layout);
                 var notification =
                         new Notification(
                                 about.groupKey(),
@@ -51,8 +55,8 @@ final class MessagePreviews {
                 previews.add(
                         new Previewed(
                                 new Place(receiver.name(), each.name(), each.index()),
-                                provider.layout().isPresent(),
-                                provider.layout().flatMap(Layout::describeReplaced),
+                                layout.isPresent() || !(provider instanceof MessageProvider),
+                                layout.flatMap(Layout::describeReplaced),
                                 message,
                                 List.copyOf(problems)));
             }

@@ -74,6 +74,7 @@ public interface OutboxService {
 
     /// The message of one integration.
     ///
+    /// @param hasLayout false if it could have the built-in layout, and does not
     /// @param replaced which fields of the user's replace parts of the layout
     /// @param problems how it differs from what is configured
     record Previewed(

@@ -23,8 +23,8 @@ record MessagesView(List<Choice> groups, List<Card> cards) {
         String subjectName() {
             return switch (shown.place().integration()) {
                 case "email" -> "Subject";
-                case "pagerduty", "opsgenie" -> "Title";
-                default -> "Push text";
+                case "slack", "discord", "telegram", "msteamsv2", "googlechat" -> "Push text";
+                default -> "Title";
             };
         }
 
