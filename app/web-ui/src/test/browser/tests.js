@@ -316,6 +316,7 @@ scenario("a recurring silence needs no YAML, even across midnight", async () => 
   assert.ok(await page.isDisabled("#from"));
   await submit("Save");
   await see("pre", "months");
+  await page.getByText("Delete…").click();
   await submit("Delete");
 });
 
@@ -375,6 +376,66 @@ scenario("saving a silence unchanged keeps every field", async () => {
   await open(`silences/${before.id}/edit`);
   await submit("Save");
   assert.deepEqual({ ...(await shownSilence()), updatedAt: before.updatedAt }, before);
+});
+
+scenario("a double tap on a slow phone extends a silence once, and its row stays in place", async () => {
+  const id = await postSilence();
+  page = await login("admin", TOUCH);
+  await open("silences");
+  const button = page.locator(`#s${id}`).getByRole("button", { name: "+1d" });
+  await button.scrollIntoViewIfNeeded();
+  const before = await button.boundingBox();
+  await page.route("**/extend*", async (route) => {
+    // The first copy acts, and its response is lost.
+    await route.fetch({ maxRedirects: 0 });
+    await route.continue();
+  });
+  await loads(button.tap());
+  await see("#notice", 'Extended the silence of a="b"');
+  assert.equal((await api(`api/v2/silence/${id}`)).endsAt, "2100-01-02T09:00:00.123Z");
+  assert.deepEqual(await button.boundingBox(), before);
+  assert.deepEqual(await violations(), []);
+  await page.reload();
+  assert.equal(await page.locator("#notice").count(), 0);
+  await page.close();
+});
+
+scenario("an open form undoes no extension by a colleague, and keeps the draft", async () => {
+  const id = await postSilence();
+  page = await login("admin", TOUCH);
+  await open(`silences/${id}/edit`);
+  await page.fill("#comment", "the ticket is OPS-12");
+  await admin.goto(`${url}silences/${id}`);
+  await Promise.all([admin.waitForEvent("load"), admin.getByRole("button", { name: "+4h" }).click()]);
+  await submit("Save");
+  await see("#conflict", "admin changed this");
+  await submit("Save");
+  const { endsAt, comment } = await shownSilence();
+  assert.deepEqual([endsAt, comment], ["2100-01-01T13:00:00.123Z", "the ticket is OPS-12"]);
+  await page.close();
+});
+
+scenario("a draft survives a lost connection and a request that fails", async () => {
+  page = await login("admin", TOUCH);
+  await open("notebooks/new");
+  await page.getByLabel("Title").fill("Kept draft");
+  await press("Add text");
+  await page.locator(".cell textarea").last().fill("what we know");
+  await page.context().setOffline(true);
+  await press("Save");
+  await see(".unsent", "Nothing was sent");
+  await page.context().setOffline(false);
+  await page.locator("#offline").waitFor({ state: "hidden" });
+  await page.route("**/notebooks/*-*", (route) => route.fulfill({ status: 502, body: "Bad gateway" }), { times: 1 });
+  await submit("Save");
+  await page.goBack();
+  await see("main", "your draft was kept");
+  assert.equal(await page.locator(".cell textarea").last().inputValue(), "what we know");
+  await submit("Save");
+  await see("#notice", "Saved the notebook Kept draft");
+  await press("Delete…");
+  await submit("Delete");
+  await page.close();
 });
 
 scenario("the query page completes, lints, remembers, explores and reads remote storage", async () => {

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /// Applies the configured time intervals to routes.
-final class Calendar {
+public final class Calendar {
     private final Map<String, List<TimeInterval>> intervals;
 
-    Calendar(Map<String, List<TimeInterval>> intervals) {
+    public Calendar(Map<String, List<TimeInterval>> intervals) {
         this.intervals = intervals;
     }
 
@@ -41,7 +41,7 @@ final class Calendar {
     }
 
     /// The same as text; empty if the route is active.
-    String why(Route route, Instant at) {
+    public String why(Route route, Instant at) {
         List<String> inactive = inactive(route, at);
         if (!inactive.isEmpty()) {
             return Cause.ACTIVE_TIME.words(inactive);

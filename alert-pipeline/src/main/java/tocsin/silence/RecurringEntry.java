@@ -76,8 +76,21 @@ public record RecurringEntry(
                 && silence.id().equals(occurrenceId(version, silence.endsAt()));
     }
 
+    /// Whether a silence still follows the recurring silence that its annotations name.
+    public static boolean isOccurrence(String id, Instant end, Map<String, String> annotations) {
+        return id.equals(
+                occurrenceId(
+                        annotations.getOrDefault(NAME_ANNOTATION, ""),
+                        annotations.getOrDefault(VERSION_ANNOTATION, ""),
+                        end));
+    }
+
     private String occurrenceId(String version, Instant end) {
-        String key = definition.name() + "/" + version + "/" + end;
+        return occurrenceId(definition.name(), version, end);
+    }
+
+    private static String occurrenceId(String name, String version, Instant end) {
+        String key = name + "/" + version + "/" + end;
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

@@ -81,15 +81,6 @@ public final class Silences {
         }
     }
 
-    /// Creates a store that caches the silences of every alert that it is asked about.
-    public Silences(
-            ReplicatedMap<String, Silence> map,
-            EventLoop loop,
-            Supplier<String> ids,
-            SilenceLimits limits) {
-        this(map, loop, ids, limits, _ -> true);
-    }
-
     /// Creates a store with the silences that the map recovered.
     ///
     /// @param ids generates UUIDs for new silences

@@ -8,8 +8,8 @@ import tocsin.routing.Route;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,9 +38,12 @@ public sealed interface AlertReference {
     /// Whether these labels are selected, given the current routing tree.
     boolean matches(Labels alert, Route routes);
 
-    /// Whether a matching alert that started at this time is selected.
+    /// The start of the newest alert in the message.
+    long newestStartMillis();
+
+    /// Whether a matching alert that started at this time is one that the message reported.
     default boolean coversStart(Instant start) {
-        return true;
+        return start.toEpochMilli() <= newestStartMillis();
     }
 
     /// Empty if no alert fires, or for a digest that is too large to list, because it has no group.
@@ -52,16 +55,17 @@ public sealed interface AlertReference {
         if (firing.isEmpty()) {
             return Optional.empty();
         }
-        if (firing.size() <= MAX_LISTED) {
-            return Optional.of(
-                    new Listed(
-                            firing.stream().map(Alert::fingerprint).collect(Collectors.toSet())));
-        }
         long newest =
                 firing.stream()
                         .mapToLong(alert -> alert.startsAt().toEpochMilli())
                         .max()
                         .orElseThrow();
+        if (firing.size() <= MAX_LISTED) {
+            return Optional.of(
+                    new Listed(
+                            firing.stream().map(Alert::fingerprint).collect(Collectors.toSet()),
+                            newest));
+        }
         return notification.groupKey().startsWith("{")
                 ? Optional.of(new WholeGroup(GroupHash.of(notification), newest))
                 : Optional.empty();
@@ -71,13 +75,9 @@ public sealed interface AlertReference {
     /// that templates write: `f`, and a dot before each fingerprint.
     static Optional<AlertReference> parse(String text) {
         String[] parts = text.split("\\.", -1);
-        if (text.matches("f(\\.[0-9a-f]{16}){1," + MAX_LISTED + "}")) {
+        if (text.matches("f(\\.[0-9a-f]{16}){1," + (MAX_LISTED + 2) + "}")) {
             return Optional.of(
-                    new Listed(
-                            Stream.of(parts)
-                                    .skip(1)
-                                    .map(Fingerprint::parse)
-                                    .collect(Collectors.toSet())));
+                    Listed.of(Stream.of(parts).skip(1).map(Fingerprint::parse).toList()));
         }
         if (text.matches("g\\.-?\\d{1,18}\\.[0-9a-f]{64}")) {
             return Optional.of(new WholeGroup(parts[2], Long.parseLong(parts[1])));
@@ -87,22 +87,35 @@ public sealed interface AlertReference {
             return Optional.empty();
         }
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(parts[0]));
-        var alerts = new HashSet<Fingerprint>();
+        var alerts = new ArrayList<Fingerprint>();
         while (bytes.hasRemaining()) {
             alerts.add(new Fingerprint(bytes.getLong()));
         }
-        return Optional.of(new Listed(alerts));
+        return Optional.of(Listed.of(alerts));
     }
 
-    /// Alerts by fingerprint.
-    record Listed(Set<Fingerprint> alerts) implements AlertReference {
+    /// Alerts by fingerprint, unless they have started again since the message. That time follows
+    /// the fingerprints after a marker. Members of 0.7.0 take both for alerts that do not exist,
+    /// and their own links have no time.
+    record Listed(Set<Fingerprint> alerts, long newestStartMillis) implements AlertReference {
+        private static final long MARKER = -1;
+
+        static Listed of(List<Fingerprint> words) {
+            int count = words.size() - 2;
+            return count > 0 && words.get(count).bits() == MARKER
+                    ? new Listed(Set.copyOf(words.subList(0, count)), words.getLast().bits())
+                    : new Listed(Set.copyOf(words), Long.MAX_VALUE);
+        }
+
         @Override
         public String encode() {
-            ByteBuffer bytes = ByteBuffer.allocate(alerts.size() * Long.BYTES);
+            int words = alerts.size() + 2;
+            ByteBuffer bytes = ByteBuffer.allocate(words * Long.BYTES);
             alerts.stream().sorted().forEach(alert -> bytes.putLong(alert.bits()));
+            bytes.putLong(MARKER).putLong(newestStartMillis);
             return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array())
                     + "."
-                    + alerts.size();
+                    + words;
         }
 
         @Override
@@ -116,11 +129,6 @@ public sealed interface AlertReference {
         @Override
         public String encode() {
             return "g." + newestStartMillis + "." + keyHash;
-        }
-
-        @Override
-        public boolean coversStart(Instant start) {
-            return start.toEpochMilli() <= newestStartMillis;
         }
 
         @Override

@@ -217,7 +217,7 @@ final class BlockKitTest {
                 "oncall",
                 "buttons",
                 SlackButtons.ACKNOWLEDGE,
-                new AlertReference.Listed(Set.of()),
+                new AlertReference.Listed(Set.of(), Long.MAX_VALUE),
                 Secret.of(responseUrl),
                 Json.object(
                         """

@@ -33,4 +33,22 @@ public interface Codec<T> {
     /// @throws IllegalArgumentException when they are none; nothing may be allocated in proportion
     ///   to a length that the bytes merely claim
     T decode(byte[] bytes);
+
+    /// A text, after the version of its encoding.
+    static Codec<String> text(int version) {
+        return new Codec<>() {
+            @Override
+            public byte[] encode(String text) {
+                return new FieldWriter(version).text(text).bytes();
+            }
+
+            @Override
+            public String decode(byte[] bytes) {
+                var in = new FieldReader(bytes, version);
+                String text = in.text();
+                in.end();
+                return text;
+            }
+        };
+    }
 }

@@ -26,7 +26,7 @@ paths:
           application/x-www-form-urlencoded:
             schema: {type: object, properties: {id: {type: string}}}
             example: {id: 3fa9c2d41b7e5a60}
-      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /scope:
     post:
       summary: Pick the team that the console shows
@@ -109,6 +109,7 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
     post:
       summary: "Test a receiver, retry or discard a notification, or render a template"
+      x-example-status: 303
       requestBody:
         required: true
         content:
@@ -124,7 +125,7 @@ paths:
                 template: {type: string}
                 type: {type: string}
             example: {name: team, do: test}
-      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /receivers:
     get: {summary: Receivers, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /routes:
@@ -413,7 +414,7 @@ paths:
           application/x-www-form-urlencoded:
             schema: {type: object, properties: {createdBy: {type: string}, comment: {type: string}, duration: {type: string}}}
             example: {comment: Investigating, duration: "4h"}
-      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /actions/silence:
     get:
       summary: Form to silence the alerts of a mail
@@ -428,7 +429,7 @@ paths:
           application/x-www-form-urlencoded:
             schema: {type: object, properties: {createdBy: {type: string}, comment: {type: string}, duration: {type: string}}}
             example: {comment: Investigating, duration: "4h"}
-      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /alerts/{fingerprint}/acknowledgement:
     post:
       summary: Acknowledge an alert

@@ -1,6 +1,7 @@
 package tocsin.server.adapters;
 
 import tocsin.loop.LoopThread;
+import tocsin.server.forms.Submissions;
 import tocsin.server.http.EndedSessions;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.Member;
@@ -10,11 +11,14 @@ import tocsin.server.sessions.ReplicatedSessions;
 
 import java.util.List;
 
-/// Connects the console's notebooks and ended sessions to the mesh.
+/// Connects the console's notebooks, ended sessions and sent forms to the mesh.
 ///
 /// @param loops all event loops of the process
 public record ConsolePart(
-        NotebookStore notebooks, EndedSessions endedSessions, List<LoopThread> loops) {
+        NotebookStore notebooks,
+        EndedSessions endedSessions,
+        Submissions submissions,
+        List<LoopThread> loops) {
     private static final int LOOP_LIMIT = 10_000;
 
     public static ConsolePart open(Member member, Lifecycle lifecycle) {
@@ -25,6 +29,7 @@ public record ConsolePart(
         return new ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.self())).join(),
                 loop.ask(() -> new ReplicatedSessions(mesh, loop)).join(),
+                loop.ask(() -> new Submissions(mesh.replication(), loop)).join(),
                 lifecycle.open(LoopThread.class));
     }
 }

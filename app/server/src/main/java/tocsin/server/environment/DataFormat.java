@@ -30,6 +30,7 @@ import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.configs.HistorySchema;
+import tocsin.server.forms.SubmissionSchema;
 import tocsin.server.member.configuration.VariablesSchema;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.migration.ImportedLogSchema;
@@ -79,6 +80,7 @@ public final class DataFormat {
                         new DutySchema(),
                         new ElectionSchema(),
                         new EndedSessionSchema(),
+                        new SubmissionSchema(),
                         new GroupSchema(),
                         new HistorySchema(),
                         new IncidentSchema(Duration.ZERO),

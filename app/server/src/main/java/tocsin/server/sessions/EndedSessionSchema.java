@@ -22,20 +22,7 @@ public final class EndedSessionSchema implements MapSchema<String, Instant> {
 
     @Override
     public Codec<String> keys() {
-        return new Codec<>() {
-            @Override
-            public byte[] encode(String session) {
-                return new FieldWriter(VERSION).text(session).bytes();
-            }
-
-            @Override
-            public String decode(byte[] bytes) {
-                var in = new FieldReader(bytes, VERSION);
-                String session = in.text();
-                in.end();
-                return session;
-            }
-        };
+        return Codec.text(VERSION);
     }
 
     @Override

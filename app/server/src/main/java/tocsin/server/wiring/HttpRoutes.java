@@ -8,7 +8,6 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
-import tocsin.mesh.UnreachablePeer;
 import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
@@ -140,6 +139,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -460,10 +460,7 @@ record HttpRoutes(
                 member.pipeline().shadow(),
                 cluster(),
                 () -> PeerProgress.of(member.mesh().inDetail()),
-                () ->
-                        member.mesh().reachability().unreachable().stream()
-                                .map(UnreachablePeer::message)
-                                .toList(),
+                this::missingPeers,
                 ruleStatus(),
                 member.sources()::report,
                 new ReplayPage.Replaying(replays, making),
@@ -484,7 +481,25 @@ record HttpRoutes(
                 console.notebooks(),
                 member.teams(),
                 this::teamNames,
-                problems());
+                problems(),
+                console.submissions());
+    }
+
+    /// A sentence for each member that is missing.
+    private List<String> missingPeers() {
+        var byAddress = new TreeMap<String, String>();
+        member.mesh()
+                .absentPeers()
+                .forEach(peer ->
+                        byAddress.put(
+                                peer.address(),
+                                peer.text()
+                                        + (peer.hasLeft() ? " was stopped" : " does not respond")));
+        member.mesh()
+                .reachability()
+                .unreachable()
+                .forEach(peer -> byAddress.put(peer.address(), peer.message()));
+        return List.copyOf(byAddress.values());
     }
 
     private VisibleProblems problems() {

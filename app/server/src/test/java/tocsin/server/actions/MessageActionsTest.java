@@ -250,8 +250,8 @@ receivers:
                                         "createdBy=ops&comment=c&duration=1h",
                                         "Origin",
                                         survivor.url())
-                                .body())
-                .contains("120 alerts silenced");
+                                .statusCode())
+                .isEqualTo(303);
         assertThat(survivor.json("/api/v2/alerts?silenced=false").findValuesAsText("instance"))
                 .containsExactlyInAnyOrder("later", "1");
     }

@@ -201,29 +201,32 @@ final class ScopedAccessTest {
                 new AlertReference.Listed(
                         Set.of(
                                 Fingerprint.parse(a.fire("Mail", "'n':'1'")),
-                                Fingerprint.parse(b.fire("Mail", "'n':'2'"))));
+                                Fingerprint.parse(b.fire("Mail", "'n':'2'"))),
+                        Long.MAX_VALUE);
         String link = "?alerts=" + both.encode();
         User mixed = member.user("staff,b", picking(NAME));
 
         assertThat(root.get("/actions/silence" + link)).contains("Silence 2 alerts");
         assertThat(mixed.get("/actions/silence" + link))
                 .contains("Silence 1 alert", "data-role=\"admin\"");
-        assertThat(mixed.submit("/actions/acknowledge" + link, "duration=1h").body())
-                .contains("1 alert acknowledged");
-        assertThat(mixed.submit("/actions/silence" + link, "duration=1h&comment=c").body())
-                .contains("1 alert silenced");
+        assertThat(mixed.submit("/actions/acknowledge" + link, "duration=1h").statusCode())
+                .isEqualTo(303);
+        assertThat(mixed.submit("/actions/silence" + link, "duration=1h&comment=c").statusCode())
+                .isEqualTo(303);
         assertThat(
                         root.json("/api/v2/alerts?silenced=false&filter=alertname%3DMail")
                                 .findValuesAsText("team"))
                 .containsExactly(NAME);
         assertThat(a.get(API + "/acks")).doesNotContain("Mail");
+        assertThat(root.get(API + "/acks")).containsOnlyOnce("\"Mail\"");
         succeeded(
                 root.submit(
                         "/actions/silence?alerts="
                                 + new AlertReference.Listed(
                                                 Set.of(
                                                         Fingerprint.parse(
-                                                                a.fire("Link", "'n':'3'"))))
+                                                                a.fire("Link", "'n':'3'"))),
+                                                Long.MAX_VALUE)
                                         .encode(),
                         "duration=1h&comment=byLink"));
         assertThat(a.json("/api/v2/silences?filter=team%3D" + NAME).findValuesAsText("comment"))

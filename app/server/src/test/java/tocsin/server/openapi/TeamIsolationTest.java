@@ -153,7 +153,9 @@ final class TeamIsolationTest {
                 case "fingerprint", "alert" -> List.of(fingerprint);
                 case "alerts" ->
                         List.of(
-                                new AlertReference.Listed(Set.of(Fingerprint.parse(fingerprint)))
+                                new AlertReference.Listed(
+                                                Set.of(Fingerprint.parse(fingerprint)),
+                                                Long.MAX_VALUE)
                                         .encode());
                 case "receiver", "name" -> List.of(receiver, recurring, "shared");
                 case "group", "rule_group[]" ->

@@ -4,7 +4,9 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.TimeInput;
+import tocsin.template.TimeZones;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The query parameters that explain, history and the noise report share. Methods throw
 /// [IllegalArgumentException] with the parameter's name.
@@ -61,8 +64,31 @@ public record Parameters(
 
     /// A time in any form that [TimeInput] accepts. Local times are in the zone `timeZone`.
     public Optional<Instant> time(String name) {
-        ZoneId zone = night().zone();
-        return parsed(name, text -> TimeInput.parse(text, now, zone));
+        ZoneId zone = zone();
+        return parsed(name, text -> TimeInput.parse(text, now, zone))
+                .map(time -> name.equals("until") ? afterStart(time, zone) : time);
+    }
+
+    /// From 22:00 to 06:00 is the night that has begun, also while it is not yet morning.
+    private Instant afterStart(Instant until, ZoneId zone) {
+        boolean areTimesOfDay =
+                Stream.of("since", "until")
+                        .allMatch(name -> text(name).matches("\\d{1,2}:\\d\\d(:\\d\\d)?"));
+        return areTimesOfDay && time("since").filter(until::isBefore).isPresent()
+                ? until.atZone(zone).plusDays(1).toInstant()
+                : until;
+    }
+
+    private ZoneId zone() {
+        try {
+            return TimeZones.of(text("timeZone"));
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    "timeZone: expected a time zone such as Europe/Berlin, got \""
+                            + text("timeZone")
+                            + "\"",
+                    e);
+        }
     }
 
     Night night() {

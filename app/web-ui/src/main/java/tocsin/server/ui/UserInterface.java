@@ -11,6 +11,7 @@ import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.forms.Submissions;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
@@ -41,6 +42,7 @@ import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
+import tocsin.server.ui.page.FormsOnce;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.TeamChoicePage;
 import tocsin.server.ui.page.TeamNarrowing;
@@ -100,7 +102,8 @@ public final class UserInterface {
             NotebookStore notebooks,
             TeamStatus teams,
             Supplier<Optional<TeamPicker.Teams>> teamNames,
-            ProblemService problems) {}
+            ProblemService problems,
+            Submissions submissions) {}
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
@@ -137,6 +140,7 @@ public final class UserInterface {
                 assets,
                 new BannerPage(ports.problems(), render),
                 new TeamNarrowing(picker),
+                new FormsOnce(ports.submissions(), render),
                 new TeamChoicePage(picker, render),
                 new ApiPage(render),
                 new ManualPages(render),
@@ -168,7 +172,7 @@ public final class UserInterface {
                 new ExplainPage(ports.explain(), matchers, render),
                 new HistoryPage(ports.explain().source(), matchers, render),
                 new NoisePage(ports.explain().source(), render),
-                new RoutesPage(ports.routes(), matchers, render),
+                new RoutesPage(ports.routes(), matchers, ports.explain().source(), render),
                 new TeamsPage(ports.teams(), ports.alerting()::now, render),
                 new ReceiverPage(ports.outbox(), render),
                 new StatusPages(

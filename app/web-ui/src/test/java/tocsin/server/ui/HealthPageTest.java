@@ -58,7 +58,7 @@ class HealthPageTest {
         list(absence.problem(kind, Problem.State.FIRING, "Check it."), Optional.of(absence));
 
         assertThat(site.get("/banner").body()).contains("value=\"" + absence.id() + "\">Retire");
-        assertThat(retire(absence).body())
+        assertThat(site.follow(retire(absence)))
                 .contains("Retired: &lt;eu&gt; is gone", "No problems found");
         assertThat(retire(absence).statusCode()).isEqualTo(404);
     }

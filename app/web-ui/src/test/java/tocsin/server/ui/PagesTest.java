@@ -222,7 +222,7 @@ class PagesTest {
                 .isEqualTo(303);
         assertThat(get("/").body()).doesNotContain("acknowledged by");
         assertThat(post(alert + "/acknowledgement", "createdBy=ann&duration=x", here).body())
-                .contains("Invalid duration");
+                .contains("such as 30m, 4h");
         assertThat(post(alert + "/acknowledgement", "", here).statusCode()).isEqualTo(422);
         assertThat(
                         post(
@@ -320,7 +320,7 @@ class PagesTest {
 
         assertThat(again.statusCode()).isEqualTo(422);
         assertThat(again.body())
-                .contains("not a valid duration string", "Invalid time &quot;monday&quot;", "ada")
+                .contains("such as 30m, 4h", "Invalid time &quot;monday&quot;", "ada")
                 .contains("id=\"filter-error\"");
     }
 

@@ -47,8 +47,9 @@ class QueryPageTest {
         }
         String graph = "/graph?g0.expr=up&g0.tab=0";
         assertThat(site.get(graph).body())
-                .contains("100 of 150 series")
-                .doesNotContain("host149", "Inf");
+                .contains("100 of 150 series", "Inf cannot be drawn")
+                .doesNotContain("host149")
+                .containsOnlyOnce("Inf");
         assertThat(
                         site.get(graph + "&series=%7Binstance%3D%22host149%22,team%3D%22db%22%7D")
                                 .body())

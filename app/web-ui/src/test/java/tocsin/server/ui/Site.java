@@ -17,6 +17,7 @@ import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeAckService;
 import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.forms.Submissions;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -133,7 +134,9 @@ public final class Site implements AutoCloseable {
                                         .join(),
                                 new NoTeams(),
                                 Optional::empty,
-                                new VisibleProblems(() -> problems, this::retire, null)),
+                                new VisibleProblems(() -> problems, this::retire, null),
+                                loop.ask(() -> new Submissions(new HomeReplication("a"), loop))
+                                        .join()),
                         Optional.empty()));
         server = serving(pages);
     }
@@ -150,7 +153,8 @@ public final class Site implements AutoCloseable {
                         maps.open(new SilenceSchema(Duration.ZERO), loop),
                         loop,
                         () -> "id",
-                        new SilenceLimits(0, 0, Duration.ZERO));
+                        new SilenceLimits(0, 0, Duration.ZERO),
+                        _ -> true);
         var recurring =
                 new RecurringSilences(
                         maps, loop, silences, (_, _) -> CompletableFuture.completedFuture(null));
@@ -187,6 +191,28 @@ public final class Site implements AutoCloseable {
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    /// The page to which a form leads, with its notice.
+    public String follow(HttpResponse<String> done) throws Exception {
+        return follow(client, done);
+    }
+
+    public static String follow(HttpClient client, HttpResponse<String> done) throws Exception {
+        var next =
+                HttpRequest.newBuilder(
+                                done.uri()
+                                        .resolve(
+                                                done.headers()
+                                                        .firstValue("Location")
+                                                        .orElseThrow()))
+                        .header(
+                                "Cookie",
+                                done.headers()
+                                        .firstValue("Set-Cookie")
+                                        .orElseThrow()
+                                        .split(";")[0]);
+        return client.send(next.build(), BodyHandlers.ofString()).body();
     }
 
     public HttpResponse<String> post(String path, String form, String... headers) throws Exception {

@@ -14,7 +14,6 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
-import tocsin.duration.DurationText;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -22,16 +21,20 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.ui.alerts.AckResult;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Fields;
-import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Notice;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.TeamNarrowing;
+import tocsin.server.ui.page.TypedDuration;
 
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The confirmation page behind the links in a mail. Mail scanners open links, so only its form
@@ -54,11 +57,22 @@ public final class ActionPage {
         this.render = render;
     }
 
-    record Row(Fingerprint fingerprint, List<AlertRow.Chip> chips) {}
+    record Row(Fingerprint fingerprint, List<AlertRow.Chip> chips, String handling) {}
 
     record Input(String createdBy, String comment, String duration, String problem) {}
 
-    record Model(boolean silences, Input input, List<Row> rows, boolean hasMore) {}
+    record Model(
+            boolean silences,
+            Input input,
+            List<Row> rows,
+            boolean hasMore,
+            List<Row> newer,
+            String ended,
+            boolean mayEdit) {
+        boolean hasNewer() {
+            return !newer.isEmpty();
+        }
+    }
 
     @GET
     public Response show(
@@ -87,17 +101,20 @@ public final class ActionPage {
                             alerts.get(),
                             fields.author(),
                             fields.get("comment"),
-                            DurationText.parse(fields.get("duration")));
+                            action.equals(SILENCE)
+                                    ? TypedDuration.parse(fields.get("duration"))
+                                    : AckResult.duration(fields.get("duration")));
             validate(request, action);
             MessageActions.Result result =
                     action.equals(SILENCE)
                             ? actions().silence(request)
                             : actions().acknowledge(request);
-            return message(
-                    result.summary(),
-                    "This lasts until " + result.until().truncatedTo(ChronoUnit.SECONDS) + ".",
+            return Notice.done(
                     uri,
-                    headers);
+                    Link.to("actions/" + action)
+                            .with("alerts", Fields.of(uri).get("alerts"))
+                            .toString(),
+                    result.summary() + " until " + Phrases.time(result.until()) + ".");
         } catch (MessageActions.RejectedException | IllegalArgumentException e) {
             return form(
                     action,
@@ -134,9 +151,6 @@ public final class ActionPage {
             throw new IllegalArgumentException(
                     "The name and the comment can have at most " + MAX_TEXT + " characters.");
         }
-        if (!request.duration().isPositive()) {
-            throw new IllegalArgumentException("The duration must be positive, such as 4h.");
-        }
     }
 
     private Response form(String action, Input input, UriInfo uri, HttpHeaders headers)
@@ -146,24 +160,26 @@ public final class ActionPage {
             return invalidLink(uri);
         }
         List<Labels> alerts = actions().firing(selector.get());
-        if (alerts.isEmpty()) {
-            return message("Nothing to " + action, actions().notFiring(), uri, headers);
-        }
-        List<Row> rows =
-                alerts.stream()
-                        .limit(MAX_ROWS)
-                        .map(alert ->
-                                new Row(alert.fingerprint(), AlertRow.chips(alert, AlertQuery.ALL)))
-                        .toList();
-        var model = new Model(action.equals(SILENCE), input, rows, alerts.size() > MAX_ROWS);
+        Map<Fingerprint, String> handling = actions().handling(selector.get());
+        var model =
+                new Model(
+                        action.equals(SILENCE),
+                        input,
+                        rows(alerts, handling),
+                        alerts.size() > MAX_ROWS,
+                        rows(actions().newer(selector.get()), handling),
+                        alerts.isEmpty() ? actions().notFiring(selector.get()) : "",
+                        Caller.current().grant(Role.EDITOR).isPresent());
         String title =
-                (model.silences() ? "Silence " : "Acknowledge ")
-                        + MessageActions.count(alerts.size());
+                alerts.isEmpty()
+                        ? "Nothing to " + action
+                        : (model.silences() ? "Silence " : "Acknowledge ")
+                                + MessageActions.count(alerts.size());
         return RequestScope.within(
                 actions().scope(),
                 () ->
                         render.answer(
-                                input.problem().isEmpty() ? 200 : 422,
+                                input.problem().isEmpty() || alerts.isEmpty() ? 200 : 422,
                                 Rendering.Page.still("action", title, "Alerts", model),
                                 uri,
                                 headers));
@@ -182,11 +198,14 @@ public final class ActionPage {
                 uri);
     }
 
-    private Response message(String heading, String text, UriInfo uri, HttpHeaders headers) {
-        return render.answer(
-                200,
-                Rendering.Page.still("message", "Alerts", "Alerts", new Message(heading, text)),
-                uri,
-                headers);
+    private static List<Row> rows(List<Labels> alerts, Map<Fingerprint, String> handling) {
+        return alerts.stream()
+                .limit(MAX_ROWS)
+                .map(alert ->
+                        new Row(
+                                alert.fingerprint(),
+                                AlertRow.chips(alert, AlertQuery.ALL),
+                                handling.getOrDefault(alert.fingerprint(), "")))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package tocsin.server.ui.actions;
 
 import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
@@ -11,10 +12,12 @@ import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.http.RequestScope;
+import tocsin.server.ui.alerts.AckResult;
 import tocsin.server.ui.silences.SilencePlan;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +25,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
@@ -30,9 +32,6 @@ import java.util.stream.Stream;
 /// @param scope what it acts on; empty for everything
 public record MessageActions(
         Alerting alerting, AckService acks, Supplier<Route> routes, Optional<Scope> scope) {
-
-    /// Concurrent writes share disk syncs and replication round trips.
-    private static final int CONCURRENCY = 200;
 
     /// A request that is repeated within this time updates its silences instead of adding more.
     private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
@@ -47,7 +46,11 @@ public record MessageActions(
     }
 
     /// For the user, if no alert is left to act on.
-    String notFiring() {
+    String notFiring(AlertReference selector) throws InterruptedException {
+        if (!newer(selector).isEmpty()) {
+            return "The incident of this message has ended, and a new one is firing. It was left"
+                    + " alone.";
+        }
         return scope.map(own -> "No alert of this message is firing in the scope " + own + ".")
                 .orElse("The alerts of this message are no longer firing.");
     }
@@ -68,46 +71,70 @@ public record MessageActions(
 
     /// The selected alerts that still fire.
     List<Labels> firing(AlertReference selector) throws InterruptedException {
-        Route root = RequestScope.within(Optional.empty(), routes::get);
-        return find(labels -> selector.matches(labels, root))
-                .filter(alert -> selector.coversStart(alert.startsAt()))
+        return matching(selector)
+                .filter(view -> selector.coversStart(view.alert().startsAt()))
+                .map(view -> view.alert().labels())
+                .sorted()
+                .toList();
+    }
+
+    /// The matching alerts that have started since the message.
+    List<Labels> newer(AlertReference selector) throws InterruptedException {
+        return matching(selector)
+                .map(Alerting.AlertView::alert)
+                .filter(alert -> !selector.coversStart(alert.startsAt()))
                 .map(Alert::labels)
                 .sorted()
                 .toList();
     }
 
-    private Stream<Alert> find(Predicate<Labels> wanted) throws InterruptedException {
+    /// What colleagues have done about the matching alerts, by alert.
+    Map<Fingerprint, String> handling(AlertReference selector) throws InterruptedException {
+        var notes = new HashMap<Fingerprint, String>();
+        matching(selector)
+                .filter(view -> !view.status().silencedBy().isEmpty())
+                .forEach(view -> notes.put(view.alert().fingerprint(), "It is silenced already."));
+        RequestScope.within(scope, () -> AckResult.byAlert(acks))
+                .forEach((alert, held) ->
+                        notes.merge(
+                                alert,
+                                AckResult.holder(held),
+                                (silenced, holder) -> silenced + " " + holder));
+        return notes;
+    }
+
+    private Stream<Alerting.AlertView> matching(AlertReference selector)
+            throws InterruptedException {
+        Route root = RequestScope.within(Optional.empty(), routes::get);
+        return find(labels -> selector.matches(labels, root));
+    }
+
+    private Stream<Alerting.AlertView> find(Predicate<Labels> wanted) throws InterruptedException {
         return RequestScope.within(scope, () -> alerting.alerts(AlertFilter.of(wanted)).rest())
-                .stream()
-                .map(Alerting.AlertView::alert);
+                .stream();
     }
 
     Result acknowledge(Request request) throws RejectedException, InterruptedException {
         var ack = new AckService.Word(request.author(), request.comment(), request.duration());
-        List<AckService.Acknowledged> done =
-                firing(request.alerts()).stream()
-                        .gather(
-                                Gatherers.mapConcurrent(
-                                        CONCURRENCY, alert -> acknowledgeOne(alert, ack)))
-                        .flatMap(Optional::stream)
-                        .toList();
-        if (done.isEmpty()) {
-            throw new RejectedException(notFiring());
+        List<Fingerprint> alerts =
+                firing(request.alerts()).stream().map(Labels::fingerprint).toList();
+        AckResult result = RequestScope.within(scope, () -> AckResult.of(acks, alerts, ack));
+        if (result.isEmpty()) {
+            throw new RejectedException(notFiring(request.alerts()));
         }
-        return new Result(count(done.size()) + " acknowledged", done.getFirst().by().until());
-    }
-
-    private Optional<AckService.Acknowledged> acknowledgeOne(Labels alert, AckService.Word ack) {
-        try {
-            return RequestScope.within(scope, () -> acks.acknowledge(alert.fingerprint(), ack));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
+        if (result.added().isEmpty()) {
+            throw new RejectedException(result.sentence());
         }
+        return new Result(
+                count(result.added().size()) + " acknowledged",
+                result.added().getFirst().by().until());
     }
 
     Result silence(Request request) throws RejectedException, InterruptedException {
         List<Labels> alerts = firing(request.alerts());
+        if (alerts.isEmpty()) {
+            throw new RejectedException(notFiring(request.alerts()));
+        }
         List<List<Matcher>> plan = plan(alerts);
         List<Alerting.SilenceView> recent =
                 RequestScope.within(scope, alerting::silences).stream()
@@ -152,9 +179,6 @@ public record MessageActions(
 
     private List<List<Matcher>> plan(List<Labels> alerts)
             throws RejectedException, InterruptedException {
-        if (alerts.isEmpty()) {
-            throw new RejectedException(notFiring());
-        }
         Set<String> names =
                 alerts.stream()
                         .map(alert -> alert.get(Labels.ALERT_NAME))
@@ -162,7 +186,7 @@ public record MessageActions(
         return SilencePlan.cover(
                         alerts,
                         find(labels -> names.contains(labels.get(Labels.ALERT_NAME)))
-                                .map(Alert::labels)
+                                .map(view -> view.alert().labels())
                                 .toList())
                 .orElseThrow(() ->
                         new RejectedException(

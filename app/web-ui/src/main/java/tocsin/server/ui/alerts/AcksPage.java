@@ -5,14 +5,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import tocsin.duration.DurationText;
-import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AckService.Word;
@@ -20,10 +20,11 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
 
-import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 
@@ -36,9 +37,6 @@ public final class AcksPage {
     private static final int MAX_ALERTS = 20_000;
     private static final int MAX_TEXT = 4_096;
 
-    /// Concurrent writes share disk syncs and replication round trips.
-    private static final int CONCURRENCY = 200;
-
     private final AckService acks;
     private final AlertFinder finder;
     private final Rendering render;
@@ -49,44 +47,49 @@ public final class AcksPage {
         this.render = render;
     }
 
-    private interface Change {
-        /// Returns false if the alert is not firing.
-        boolean apply(Fingerprint alert) throws InterruptedException;
-    }
+    /// A form that was refused, as it was typed.
+    record Draft(
+            String problem,
+            List<String> alerts,
+            List<String> groups,
+            String createdBy,
+            String comment,
+            String duration,
+            String back) {}
 
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response acknowledge(
             @PathParam("fingerprint") String target,
             MultivaluedMap<String, String> body,
-            @Context UriInfo uri)
+            @Context UriInfo uri,
+            @Context HttpHeaders headers)
             throws InterruptedException {
         var form = new Fields(body);
-        String author = form.author();
-        if (author.isEmpty()) {
-            return render.error(
-                    422,
-                    "Alerts",
-                    "Name required",
-                    "Enter your name to acknowledge an alert.",
-                    uri);
-        }
-        if (Math.max(author.length(), form.get("comment").length()) > MAX_TEXT) {
-            return render.error(
-                    422,
-                    "Alerts",
-                    "Text too long",
-                    "The name and the comment can have at most " + MAX_TEXT + " characters.",
-                    uri);
-        }
-        Word ack;
         try {
-            ack = new Word(author, form.get("comment"), duration(form.get("duration")));
+            Word word = word(form);
+            AckResult result = AckResult.of(acks, selected(target, form, uri), word);
+            return result.isEmpty()
+                    ? notFiring(uri, headers)
+                    : Notice.done(uri, back(target, uri), result.sentence());
         } catch (IllegalArgumentException e) {
-            return render.error(
-                    422, "Alerts", "Invalid duration", String.valueOf(e.getMessage()), uri);
+            var draft =
+                    new Draft(
+                            String.valueOf(e.getMessage()),
+                            form.all("selectedAlert"),
+                            body.getOrDefault("selectedGroup", List.of()),
+                            form.author(),
+                            form.get("comment"),
+                            form.get("duration"),
+                            back(target, uri));
+            return render.answer(
+                    422,
+                    Rendering.Page.still("acknowledge", "Acknowledge", "Alerts", draft),
+                    uri,
+                    headers);
+        } finally {
+            finder.snapshots().invalidate();
         }
-        return change(target, form, uri, alert -> acks.acknowledge(alert, ack).isPresent());
     }
 
     @POST
@@ -95,73 +98,84 @@ public final class AcksPage {
     public Response unacknowledge(
             @PathParam("fingerprint") String target,
             MultivaluedMap<String, String> body,
-            @Context UriInfo uri)
+            @Context UriInfo uri,
+            @Context HttpHeaders headers)
             throws InterruptedException {
         var form = new Fields(body);
-        String author = form.author();
-        return change(
-                target,
-                form,
-                uri,
-                alert -> {
-                    acks.unacknowledge(alert, author.isEmpty() ? "anonymous" : author);
-                    return true;
-                });
-    }
-
-    private Response change(String target, Fields form, UriInfo uri, Change change)
-            throws InterruptedException {
-        boolean bulk = target.equals(SELECTED);
-        AlertQuery view = AlertQuery.of(Fields.of(uri));
-        List<Fingerprint> alerts =
-                bulk
-                        ? finder.find(view).selected(form).stream()
-                                .map(each -> each.alert().fingerprint())
-                                .toList()
-                        : Snapshot.parseFingerprint(target).stream().toList();
-        if (alerts.size() > MAX_ALERTS) {
-            return render.error(
-                    422,
-                    "Alerts",
-                    "Too many alerts",
-                    "Select at most %d alerts at a time, or silence them.".formatted(MAX_ALERTS),
-                    uri);
-        }
+        String author = form.author().isEmpty() ? "anonymous" : form.author();
         Optional<Scope> scope = RequestScope.current();
         try {
-            List<Boolean> found =
+            List<Fingerprint> alerts = selected(target, form, uri);
+            if (alerts.isEmpty()) {
+                return notFiring(uri, headers);
+            }
+            List<Labels> ended =
                     alerts.stream()
+                            .map(AckResult.byAlert(acks)::get)
+                            .filter(Objects::nonNull)
+                            .map(each -> each.alert().labels())
                             .gather(
                                     Gatherers.mapConcurrent(
-                                            CONCURRENCY, alert -> apply(change, alert, scope)))
+                                            AckResult.CONCURRENCY,
+                                            alert -> end(alert, author, scope)))
+                            .flatMap(Optional::stream)
                             .toList();
-            return found.contains(true)
-                    ? Rendering.redirect(uri, bulk ? view.href() : "alerts/" + target)
-                    : render.error(
-                            404,
-                            "Alerts",
-                            "Nothing was changed",
-                            "No selected alert is firing.",
-                            uri);
+            return Notice.done(
+                    uri,
+                    back(target, uri),
+                    ended.isEmpty()
+                            ? "Nothing was changed, because no selected alert is acknowledged."
+                            : "Removed the acknowledgement of " + AckResult.names(ended) + ".");
+        } catch (IllegalArgumentException e) {
+            return render.error(
+                    422, "Alerts", "Too many alerts", String.valueOf(e.getMessage()), uri, headers);
         } finally {
             finder.snapshots().invalidate();
         }
     }
 
-    private static boolean apply(Change change, Fingerprint alert, Optional<Scope> scope) {
+    private Optional<Labels> end(Labels alert, String author, Optional<Scope> scope) {
         try {
-            return RequestScope.within(scope, () -> change.apply(alert));
-        } catch (InterruptedException e) {
+            return RequestScope.within(scope, () -> acks.unacknowledge(alert.fingerprint(), author))
+                    ? Optional.of(alert)
+                    : Optional.empty();
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return false;
+            return Optional.empty();
         }
     }
 
-    private static Duration duration(String text) {
-        Duration duration = text.isEmpty() ? Acknowledgements.STANDARD : DurationText.parse(text);
-        if (!duration.isPositive()) {
-            throw new IllegalArgumentException("The duration must be positive, such as 4h.");
+    private static Word word(Fields form) {
+        if (form.author().isEmpty()) {
+            throw new IllegalArgumentException("Enter your name to acknowledge an alert.");
         }
-        return duration;
+        if (Math.max(form.author().length(), form.get("comment").length()) > MAX_TEXT) {
+            throw new IllegalArgumentException(
+                    "The name and the comment can have at most " + MAX_TEXT + " characters.");
+        }
+        return new Word(
+                form.author(), form.get("comment"), AckResult.duration(form.get("duration")));
+    }
+
+    private List<Fingerprint> selected(String target, Fields form, UriInfo uri)
+            throws InterruptedException {
+        if (!target.equals(SELECTED)) {
+            return Snapshot.parseFingerprint(target).stream().toList();
+        }
+        List<ListedAlert> alerts = finder.find(AlertQuery.of(Fields.of(uri))).selected(form);
+        if (alerts.size() > MAX_ALERTS) {
+            throw new IllegalArgumentException(
+                    "Select at most %d alerts at a time, or silence them.".formatted(MAX_ALERTS));
+        }
+        return alerts.stream().map(each -> each.alert().fingerprint()).toList();
+    }
+
+    private static String back(String target, UriInfo uri) {
+        return target.equals(SELECTED) ? AlertQuery.of(Fields.of(uri)).href() : "alerts/" + target;
+    }
+
+    private Response notFiring(UriInfo uri, HttpHeaders headers) {
+        return render.error(
+                404, "Alerts", "Nothing was changed", "No selected alert is firing.", uri, headers);
     }
 }

@@ -79,7 +79,12 @@ final class LabelCounts {
                         : _ -> Severity.OTHER;
         var values = new ArrayList<FacetValue>();
         for (var entry :
-                Ordering.from(Comparator.comparing(severity).thenComparing(FREQUENT_FIRST))
+                Ordering.from(
+                                Comparator.comparingInt((Multiset.Entry<String> entry) ->
+                                                name.equals(SEVERITY)
+                                                        ? Severity.rank(entry.getElement())
+                                                        : 0)
+                                        .thenComparing(FREQUENT_FIRST))
                         .leastOf(counts.entrySet(), MAX_FACET_VALUES)) {
             Matcher matcher = Matcher.equal(name, entry.getElement());
             values.add(

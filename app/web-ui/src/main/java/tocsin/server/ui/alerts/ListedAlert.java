@@ -22,12 +22,13 @@ public record ListedAlert(
         AlertView view,
         DisplayState state,
         Severity severity,
+        int severityRank,
         Instant startsAt,
         Optional<Acknowledgement> ack) {
     /// Ignores acknowledgements, so that a row stays in place when it is acknowledged.
     static final Comparator<ListedAlert> URGENCY =
             Comparator.comparing((ListedAlert each) -> each.state().isSuppressed())
-                    .thenComparing(ListedAlert::severity)
+                    .thenComparingInt(ListedAlert::severityRank)
                     .thenComparing(ListedAlert::startsAt, Comparator.reverseOrder());
 
     static final Comparator<ListedAlert> URGENT_FIRST = URGENCY.thenComparing(ListedAlert::labels);

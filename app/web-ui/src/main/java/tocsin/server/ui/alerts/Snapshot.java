@@ -50,6 +50,7 @@ public record Snapshot(
                                 view,
                                 DisplayState.of(view.status()),
                                 Severity.of(view.alert().labels()),
+                                Severity.rank(view.alert().labels().get("severity")),
                                 view.alert().startsAt(),
                                 Optional.ofNullable(acks.get(fingerprint)));
                 members.add(alert);

@@ -31,6 +31,7 @@ import tocsin.server.ui.editor.TrialResults.Checked;
 import tocsin.server.ui.editor.TrialResults.Replayed;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.server.ui.page.TeamNarrowing;
@@ -132,14 +133,14 @@ public final class GroupEditorPage {
                     new ConfigService.Edit(
                             fields.author(), Optional.of(draft.base()), Caller.current()::mayRead);
             return switch (fields.get("do")) {
-                case "save" -> saved(save(draft, edit), uri);
+                case "save" -> done("Saved", save(draft, edit), uri);
                 case "delete" -> {
                     configs.delete(draft.key(), edit);
-                    yield saved(draft.key(), uri);
+                    yield done("Deleted", draft.key(), uri);
                 }
                 case "rollback" -> {
                     configs.rollBack(draft.key(), Fields.of(uri).get("version"), edit);
-                    yield saved(draft.key(), uri);
+                    yield done("Rolled back", draft.key(), uri);
                 }
                 case "expression" ->
                         render.answer(200, page(withExpression(draft), Outcome.NONE), uri, headers);
@@ -176,6 +177,11 @@ public final class GroupEditorPage {
 
     /// The key that the text has.
     private static DocumentKey keyOf(Draft draft) {
+        if (draft.text().lines().anyMatch(line -> line.startsWith("groups:"))) {
+            throw ConfigException.invalid(
+                    "This is a rule file. Paste one of its groups, from its name on and without the"
+                            + " dash, or upload the file with tocsin rules sync.");
+        }
         DocumentKey key = Upload.groupKey(draft.tenant(), draft.namespace(), draft.text());
         if (!draft.isNew() && !key.group().equals(draft.group())) {
             throw ConfigException.invalid(
@@ -190,6 +196,13 @@ public final class GroupEditorPage {
         History history = configs.history(key);
         // A new group may take the name of a deleted one.
         boolean free = draft.isNew() && history.content().isEmpty();
+        if (draft.isNew() && !free) {
+            throw ConfigException.invalid(
+                    "The name "
+                            + key.group()
+                            + " is taken by another group in this namespace. Choose another, or"
+                            + " edit that group.");
+        }
         configs.put(
                 key,
                 Content.of(draft.text()),
@@ -197,8 +210,11 @@ public final class GroupEditorPage {
         return key;
     }
 
-    private static Response saved(DocumentKey key, UriInfo uri) {
-        return Rendering.redirect(uri, RuleEditor.link(key.tenant(), key.namespace(), key.group()));
+    private static Response done(String action, DocumentKey key, UriInfo uri) {
+        return Notice.done(
+                uri,
+                RuleEditor.link(key.tenant(), key.namespace(), key.group()),
+                action + " the group " + key.namespace() + " / " + key.group() + ".");
     }
 
     /// The form now names the version that the page shows, so that the next attempt replaces it.

@@ -23,6 +23,7 @@ import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.server.ui.page.TeamNarrowing;
@@ -82,7 +83,10 @@ public final class RoutingVersionsPage {
                         key,
                         form.get("version"),
                         new ConfigService.Edit(form.author(), Optional.of(form.get("base"))));
-                return Rendering.redirect(uri, link(key.tenant()));
+                return Notice.done(
+                        uri,
+                        link(key.tenant()),
+                        "Restored the earlier version of this configuration.");
             } catch (ConfigException e) {
                 return render.answer(
                         e.kind().status(),

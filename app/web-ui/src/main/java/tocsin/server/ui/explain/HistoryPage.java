@@ -88,7 +88,7 @@ public final class HistoryPage {
                     new Model(
                             parameters.asTyped(),
                             kinds,
-                            String.valueOf(e.getMessage()),
+                            withFieldNames(String.valueOf(e.getMessage())),
                             Optional.empty());
         }
         return render.answer(
@@ -100,6 +100,14 @@ public final class HistoryPage {
                         model),
                 uri,
                 headers);
+    }
+
+    /// An error begins with the name of a parameter, which the form calls otherwise.
+    private static String withFieldNames(String error) {
+        return error.replaceFirst("^since:", "From:")
+                .replaceFirst("^until:", "To:")
+                .replaceFirst("before until$", "before To")
+                .replaceFirst("^timeZone:", "time zone:");
     }
 
     private Listing listing(Parameters parameters) throws InterruptedException {

@@ -140,6 +140,8 @@ final class ResultView {
             Double value = Doubles.tryParse(point.value());
             if (value != null && Double.isFinite(value)) {
                 points.addArray().add(point.millis()).add(value);
+            } else {
+                infos.add("The value " + point.value() + " cannot be drawn. The table shows it.");
             }
         }
     }

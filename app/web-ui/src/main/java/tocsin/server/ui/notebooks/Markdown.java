@@ -1,6 +1,7 @@
 package tocsin.server.ui.notebooks;
 
 import org.commonmark.ext.autolink.AutolinkExtension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
@@ -18,9 +19,12 @@ import java.util.List;
 /// that viewing loads nothing.
 final class Markdown {
     private static final Parser PARSER =
-            Parser.builder().extensions(List.of(AutolinkExtension.create())).build();
+            Parser.builder()
+                    .extensions(List.of(AutolinkExtension.create(), TablesExtension.create()))
+                    .build();
     private static final HtmlRenderer RENDERER =
             HtmlRenderer.builder()
+                    .extensions(List.of(TablesExtension.create()))
                     .escapeHtml(true)
                     .sanitizeUrls(true)
                     .urlSanitizer(new DefaultUrlSanitizer(List.of("http", "https", "mailto")))

@@ -30,6 +30,7 @@ import tocsin.server.ui.graph.TimeRange;
 import tocsin.server.ui.notebooks.NotebookView.Saved;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -174,7 +175,9 @@ public final class NotebooksPage {
                     uri);
         }
         return switch (validateAndSave(id, version, draft, Caller.current().name())) {
-            case Outcome.Written() -> Rendering.redirect(uri, "notebooks/" + id);
+            case Outcome.Written() ->
+                    Notice.done(
+                            uri, "notebooks/" + id, "Saved the notebook " + draft.title() + ".");
             case Outcome.Rejected(String reason) ->
                     render.answer(
                             422, unsaved(id, version, draft, reason, List.of()), uri, headers);
@@ -209,7 +212,11 @@ public final class NotebooksPage {
             @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri) {
         return switch (store.write(
                 id, new Fields(body).get("version"), Optional.empty(), Caller.current().name())) {
-            case Outcome.Written() -> Rendering.redirect(uri, "notebooks");
+            case Outcome.Written() ->
+                    Notice.done(
+                            uri,
+                            "notebooks",
+                            "Deleted the notebook " + new Fields(body).get("title") + ".");
             case Outcome.Rejected(String reason) ->
                     render.error(503, SECTION, "Not deleted", reason, uri);
             case Outcome.Conflict _ ->

@@ -21,7 +21,6 @@ import tocsin.oncall.internal.Heartbeats;
 import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Rosters;
 import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ShiftOverride;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.http.Caller;
@@ -31,10 +30,13 @@ import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Paging;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -85,7 +87,11 @@ public final class OnCallPage {
 
     record OverrideRow(String id, String effect, Ago from, Ago to, String note) {}
 
-    record Details(List<OverrideRow> overrides, Set<String> people, Map<String, String> input) {}
+    record Details(List<OverrideRow> overrides, Set<String> people, Map<String, String> input) {
+        boolean isOpen() {
+            return input.values().stream().anyMatch(value -> !value.isEmpty());
+        }
+    }
 
     /// The start of a list that is not empty.
     record Excerpt<T>(List<T> items, boolean more) {
@@ -125,8 +131,9 @@ public final class OnCallPage {
             throws InterruptedException {
         Optional<Roster> shown = find(name);
         return shown.isEmpty() && !name.isEmpty()
-                ? unknown(name, uri)
-                : render.answer(page(shown, Fields.of(uri), Map.of(), ""), uri, headers);
+                ? unknown(name, uri, headers)
+                : render.answer(
+                        page(shown, Fields.of(uri), handOver(Fields.of(uri)), ""), uri, headers);
     }
 
     /// Creates an override, or ends the one that `delete` names.
@@ -138,11 +145,21 @@ public final class OnCallPage {
         var fields = new Fields(body);
         Optional<Roster> roster = find(fields.get("schedule"));
         if (roster.isEmpty()) {
-            return unknown(fields.get("schedule"), uri);
+            return unknown(fields.get("schedule"), uri, headers);
         }
         Schedule schedule = roster.get().schedule();
+        String notice;
         try {
             if (body.containsKey("delete")) {
+                notice =
+                        roster.get().overrides().stream()
+                                .filter(each -> each.id().equals(fields.get("delete")))
+                                .findFirst()
+                                .map(each ->
+                                        "Ended the override: "
+                                                + effect(each.add(), each.remove())
+                                                + ".")
+                                .orElse("That override has ended already.");
                 LoopCalls.await(
                         ports.loop(), () -> ports.rosters().delete(schedule, fields.get("delete")));
             } else {
@@ -157,6 +174,26 @@ public final class OnCallPage {
                                 fields.get("comment"),
                                 fields.author());
                 LoopCalls.await(ports.loop(), () -> ports.rosters().add(schedule, request));
+                notice =
+                        "Saved the override: %s from %s to %s."
+                                .formatted(
+                                        effect(request.add(), request.remove()),
+                                        Phrases.time(request.startsAt()),
+                                        Phrases.time(request.endsAt()));
+                if (request.remove()
+                        .filter(person ->
+                                roster.get()
+                                        .first(
+                                                request.startsAt(),
+                                                Duration.between(
+                                                        request.startsAt(), request.endsAt()),
+                                                people -> people.contains(person))
+                                        .isEmpty())
+                        .isPresent()) {
+                    notice +=
+                            "\nIt changes nothing, because %s has no shift in that time."
+                                    .formatted(request.remove().get());
+                }
             }
         } catch (IllegalArgumentException e) {
             Map<String, String> input =
@@ -165,7 +202,18 @@ public final class OnCallPage {
             return render.answer(
                     422, page(roster, fields, input, "Not saved: " + e.getMessage()), uri, headers);
         }
-        return Rendering.redirect(uri, ScheduleView.link(schedule.name()));
+        return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
+    }
+
+    /// The start of an override that a shift's link fills in.
+    private static Map<String, String> handOver(Fields query) {
+        return Map.of(
+                "remove",
+                query.get("remove"),
+                "startsAt",
+                query.get("startsAt"),
+                "endsAt",
+                query.get("endsAt"));
     }
 
     /// A time without an offset is in the schedule's location.
@@ -189,8 +237,14 @@ public final class OnCallPage {
                 .filter(each -> each.schedule().isVisibleTo(RequestScope.current()));
     }
 
-    private Response unknown(String name, UriInfo uri) {
-        return render.error(404, SECTION, "No such schedule", name + " does not exist.", uri);
+    private Response unknown(String name, UriInfo uri, HttpHeaders headers) {
+        return render.error(
+                404,
+                SECTION,
+                "No such schedule",
+                Phrases.missing("schedule " + name),
+                uri,
+                headers);
     }
 
     private Page page(Optional<Roster> only, Fields query, Map<String, String> input, String error)
@@ -239,7 +293,7 @@ public final class OnCallPage {
                                         now,
                                         MAX_ITEMS + 1)),
                         error);
-        return Page.still("on-call", SECTION, SECTION, model);
+        return new Page("on-call", SECTION, SECTION, 10, model);
     }
 
     private <T> T onLoop(Supplier<T> read) throws InterruptedException {
@@ -253,7 +307,7 @@ public final class OnCallPage {
                         .map(each ->
                                 new OverrideRow(
                                         each.id(),
-                                        effect(each),
+                                        effect(each.add(), each.remove()),
                                         Ago.of(each.startsAt(), now),
                                         Ago.of(each.endsAt(), now),
                                         each.comment()
@@ -265,13 +319,9 @@ public final class OnCallPage {
                 input);
     }
 
-    private static String effect(ShiftOverride override) {
-        return override.add()
-                .map(added ->
-                        added
-                                + override.remove()
-                                        .map(removed -> " replaces " + removed)
-                                        .orElse(" is added"))
-                .orElseGet(() -> override.remove().orElse("") + " is removed");
+    private static String effect(Optional<String> add, Optional<String> remove) {
+        return add.map(added ->
+                        added + remove.map(removed -> " replaces " + removed).orElse(" is added"))
+                .orElseGet(() -> remove.orElse("") + " is removed");
     }
 }

@@ -4,6 +4,8 @@ import tocsin.oncall.internal.Roster;
 import tocsin.oncall.internal.Shift;
 import tocsin.server.ui.page.Ago;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +25,17 @@ record ShiftTimeline(Instant now, int weeks, List<Period> periods, boolean trunc
     /// @param person empty for a gap
     /// @param colour the person's number, which is the same in all schedules of a file
     /// @param kind `gap`, or why the person is on call
-    record Period(String person, int colour, String kind, Span span) {}
+    record Period(String person, int colour, String kind, Span span) {
+        /// The query that fills in an override for this shift.
+        String handOver() {
+            return "remove="
+                    + URLEncoder.encode(person, StandardCharsets.UTF_8)
+                    + "&startsAt="
+                    + span.from().iso()
+                    + "&endsAt="
+                    + span.to().iso();
+        }
+    }
 
     /// The part of a period that a page shows.
     ///

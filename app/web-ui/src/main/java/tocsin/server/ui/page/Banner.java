@@ -29,6 +29,10 @@ public record Banner(Function<Optional<Scope>, List<ListedProblem>> problems) {
 
     /// The notices of one page. A phone shows only the first, and the number of the others.
     record Notices(List<Notice> all) {
+        boolean any() {
+            return !all.isEmpty();
+        }
+
         String others() {
             return all.size() > 1 ? (all.size() - 1) + " more" : "";
         }

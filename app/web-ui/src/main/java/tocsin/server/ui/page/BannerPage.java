@@ -36,7 +36,7 @@ public final class BannerPage {
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
-        return render.answer(Page.still("banner", "Health", "Status", Map.of()), uri, headers);
+        return render.answer(Page.still("banner", "Health", "Health", Map.of()), uri, headers);
     }
 
     /// Retires the subject of a problem.
@@ -58,7 +58,11 @@ public final class BannerPage {
                     "This problem has ended, or has been retired already.",
                     uri);
         }
-        Map<String, String> model = Map.of("retired", retired.get().problem().summary());
-        return render.answer(Page.still("banner", "Health", "Status", model), uri, headers);
+        return Notice.done(
+                uri,
+                "banner",
+                "Retired: "
+                        + retired.get().problem().summary()
+                        + "\nIts alarm will resolve. If it returns, Tocsin will watch it again.");
     }
 }

@@ -44,6 +44,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
                                 item("Teams", "teams", current)),
                         group(
                                 "System",
+                                item("Health", "banner", current),
                                 item("Cluster", "cluster", current),
                                 item("Sources", "sources", current),
                                 item("Shadow report", "shadow", current),

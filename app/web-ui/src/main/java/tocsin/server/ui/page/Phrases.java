@@ -1,5 +1,9 @@
 package tocsin.server.ui.page;
 
+import tocsin.server.http.RequestScope;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -20,5 +24,22 @@ public final class Phrases {
         return names.size() > MAX_NAMES
                 ? first + " and " + (names.size() - MAX_NAMES) + " more"
                 : first;
+    }
+
+    /// A time for a sentence. Scripts show it in the user's zone.
+    public static String time(Instant moment) {
+        return moment.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    /// Says that a thing does not exist, or only not in the scope of the page.
+    public static String missing(String thing) {
+        return RequestScope.current()
+                .map(scope ->
+                        "There is no "
+                                + thing
+                                + " in the scope "
+                                + scope
+                                + ". If it is another team's, pick that team.")
+                .orElse("The configuration has no " + thing + ".");
     }
 }

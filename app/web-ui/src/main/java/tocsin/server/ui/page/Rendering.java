@@ -23,8 +23,10 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -38,6 +40,9 @@ import java.util.zip.CRC32C;
 public final class Rendering {
     /// The request header that selects the live part.
     static final String LIVE = "X-Tocsin-Live";
+
+    /// The request header with the ID of the page that will show a live part.
+    private static final String PAGE_ID = "X-Tocsin-Page";
 
     private static final String POLICY =
             "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src"
@@ -134,7 +139,35 @@ public final class Rendering {
             String rights,
             boolean hasSession,
             Team scoping,
-            int refreshSeconds) {}
+            int refreshSeconds,
+            Visit visit) {}
+
+    /// What a page has of the form that led to it, and gives to its own forms.
+    ///
+    /// @param pageId see [FormsOnce]
+    /// @param responds whether it is the response to a form
+    record Visit(String pageId, Optional<String> notice, boolean responds) {
+        static final Visit NONE = new Visit("", Optional.empty(), true);
+
+        static Visit of(HttpHeaders headers) {
+            if (isLive(headers)) {
+                return new Visit(
+                        Objects.toString(headers.getHeaderString(PAGE_ID), ""),
+                        Optional.empty(),
+                        false);
+            }
+            Optional<String> notice = Notice.of(headers.getCookies());
+            return new Visit(
+                    UUID.randomUUID().toString(),
+                    notice,
+                    notice.isPresent() || headers.getMediaType() != null);
+        }
+    }
+
+    /// Whether a request asks for the live part only.
+    public static boolean isLive(HttpHeaders headers) {
+        return "1".equals(headers.getHeaderString(LIVE));
+    }
 
     /// What the header shows about scopes.
     ///
@@ -169,7 +202,7 @@ public final class Rendering {
 
     /// Responds with the page, or with its live part if the request asks for that.
     public Response answer(Page page, UriInfo uri, HttpHeaders headers) {
-        boolean live = "1".equals(headers.getHeaderString(LIVE));
+        boolean live = isLive(headers);
         Frame frame = frame(page, uri, headers);
         byte[] body = render(page.template() + (live ? "-live" : ""), frame, page);
         var tag = new EntityTag(hash(body));
@@ -177,7 +210,7 @@ public final class Rendering {
         boolean unchanged = live && ("\"" + tag.getValue() + "\"").equals(known);
         Response.ResponseBuilder response =
                 unchanged ? Response.notModified() : Response.ok(body, "text/html; charset=utf-8");
-        return live ? secured(response.tag(tag)) : secured(response);
+        return live ? secured(response.tag(tag)) : finished(response, frame);
     }
 
     /// Responds with an error status, for example with a form that failed validation.
@@ -187,7 +220,7 @@ public final class Rendering {
 
     /// Responds without the user and the banner, so it is safe for unauthenticated requests.
     public Response answer(int status, Page page, UriInfo uri) {
-        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, () -> null));
+        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, () -> null, Visit.NONE));
     }
 
     /// Responds with a page that shows only an error message.
@@ -196,6 +229,21 @@ public final class Rendering {
                 status,
                 Page.still("message", section, section, new Message(heading, message)),
                 uri);
+    }
+
+    /// Responds with an error message below the usual header.
+    public Response error(
+            int status,
+            String section,
+            String heading,
+            String message,
+            UriInfo uri,
+            HttpHeaders headers) {
+        return answer(
+                status,
+                Page.still("message", section, section, new Message(heading, message)),
+                uri,
+                headers);
     }
 
     /// Redirects to a path below the root. JAX-RS would make the location absolute, which breaks
@@ -215,10 +263,16 @@ public final class Rendering {
     }
 
     private Response respond(int status, Page page, Frame frame) {
-        return secured(
+        return finished(
                 Response.status(status)
                         .entity(render(page.template(), frame, page))
-                        .type("text/html; charset=utf-8"));
+                        .type("text/html; charset=utf-8"),
+                frame);
+    }
+
+    private static Response finished(Response.ResponseBuilder response, Frame frame) {
+        return secured(
+                frame.visit().notice().isPresent() ? response.cookie(Notice.shown()) : response);
     }
 
     /// Allows the inline styles and pictures of a mail in a sandboxed frame, which inherits the
@@ -262,7 +316,8 @@ public final class Rendering {
                         Optional.of(picker.options(picker.narrowing(headers.getCookies())))
                                 .filter(options -> !options.isEmpty())
                                 .map(Picker::new)
-                                .orElse(null));
+                                .orElse(null),
+                Visit.of(headers));
     }
 
     /// Someone who views more teams than they may edit is offered changes once they pick their own.
@@ -278,7 +333,8 @@ public final class Rendering {
             UriInfo uri,
             Caller caller,
             Callable<List<Banner.Notice>> notices,
-            Callable<@Nullable Picker> teams) {
+            Callable<@Nullable Picker> teams,
+            Visit visit) {
         boolean confined = TeamPicker.viewable().isPresent();
         Navigation navigation =
                 Navigation.of(page.section())
@@ -302,7 +358,8 @@ public final class Rendering {
                         confined,
                         page.section(),
                         teams),
-                page.refreshSeconds());
+                page.refreshSeconds(),
+                visit);
     }
 
     private static String hash(byte[] body) {

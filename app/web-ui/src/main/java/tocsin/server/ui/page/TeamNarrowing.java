@@ -20,7 +20,7 @@ import java.util.Optional;
 /// Narrows the console's confined pages to the team that the user has picked. The API is never
 /// narrowed, nor is a page that would refuse a scope.
 public final class TeamNarrowing implements DynamicFeature {
-    private static final String CONSOLE = "tocsin.server.ui.";
+    static final String CONSOLE = "tocsin.server.ui.";
 
     private final TeamPicker picker;
 

@@ -29,6 +29,7 @@ import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -196,9 +197,7 @@ public final class ReplayPage {
                             .orElseThrow(() ->
                                     new IllegalArgumentException(
                                             "Other replays are waiting; try again later."));
-            return Response.status(303)
-                    .header(HttpHeaders.LOCATION, Rendering.root(uri) + "rules/replay/" + job.id())
-                    .build();
+            return Notice.done(uri, "rules/replay/" + job.id(), "Started the replay.");
         } catch (IllegalArgumentException e) {
             return render.answer(
                     422, page(typed, "", String.valueOf(e.getMessage())), uri, headers);

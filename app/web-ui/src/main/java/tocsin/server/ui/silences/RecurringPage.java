@@ -23,15 +23,19 @@ import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.Notice;
+import tocsin.server.ui.page.OpenedVersion;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
+import tocsin.silence.Schedule;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// `/recurring-silences`: the list, and the form that creates and edits them.
 @Path("/recurring-silences")
@@ -40,17 +44,20 @@ public final class RecurringPage {
     private static final String SECTION = "Silences";
 
     private final SilenceService service;
+    private final Alerting alerting;
     private final SilenceEditor editor;
     private final Rendering render;
 
     public RecurringPage(
             SilenceService service, Alerting alerting, AlertFinder finder, Rendering render) {
         this.service = service;
+        this.alerting = alerting;
         this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
         this.render = render;
     }
 
-    record Occurrence(Ago starts, Ago ends) {}
+    /// @param skipped whether somebody has expired it
+    record Occurrence(Ago starts, Ago ends, boolean skipped) {}
 
     record Row(
             RecurringSilence silence,
@@ -67,7 +74,9 @@ public final class RecurringPage {
             String schedule,
             String createdBy,
             String comment,
-            boolean replace) {}
+            boolean replace,
+            OpenedVersion version,
+            Optional<OpenedVersion.Conflict> conflict) {}
 
     record FormModel(
             Form form,
@@ -79,7 +88,8 @@ public final class RecurringPage {
     @GET
     public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        List<Row> rows = service.list().stream().map(this::row).toList();
+        List<Alerting.SilenceView> silences = alerting.silences();
+        List<Row> rows = service.list().stream().map(each -> row(each, silences)).toList();
         return render.answer(
                 new Page(
                         "recurring",
@@ -95,7 +105,16 @@ public final class RecurringPage {
     @Path("new")
     public Response create(@Context UriInfo uri, @Context HttpHeaders headers) {
         var form =
-                new Form("", Fields.of(uri).get("filter"), WindowFields.DEFAULT, "", "", "", false);
+                new Form(
+                        "",
+                        Fields.of(uri).get("filter"),
+                        WindowFields.DEFAULT,
+                        "",
+                        "",
+                        "",
+                        false,
+                        OpenedVersion.of(),
+                        Optional.empty());
         return render.answer(formPage(form, ""), uri, headers);
     }
 
@@ -104,12 +123,7 @@ public final class RecurringPage {
     public Response edit(
             @PathParam("name") String name, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        RecurringSilence silence =
-                service.list().stream()
-                        .map(RecurringEntry::definition)
-                        .filter(each -> each.name().equals(name))
-                        .findFirst()
-                        .orElse(null);
+        RecurringSilence silence = find(name).orElse(null);
         if (silence == null) {
             return render.error(
                     404, SECTION, "No such recurring silence", name + " does not exist.", uri);
@@ -123,7 +137,9 @@ public final class RecurringPage {
                         window.isPresent() ? "" : ScheduleSyntax.print(silence.schedule()),
                         silence.createdBy(),
                         silence.comment(),
-                        true);
+                        true,
+                        version(Optional.of(silence)),
+                        Optional.empty());
         return render.answer(previewPage(form, silence), uri, headers);
     }
 
@@ -136,24 +152,44 @@ public final class RecurringPage {
         var fields = new Fields(body);
         // Not normalized: YAML needs the indentation of its first line.
         String schedule = String.join("\n", body.getOrDefault("schedule", List.of()));
+        boolean replace = fields.get("replace").equals("true");
+        Optional<RecurringSilence> edited = replace ? find(fields.get("name")) : Optional.empty();
+        OpenedVersion opened = OpenedVersion.of(fields);
+        OpenedVersion present = version(edited);
+        Optional<OpenedVersion.Conflict> conflict =
+                replace ? opened.conflictWith(present, "") : Optional.empty();
+        // An edit by a logged-in user keeps the author, as that of a silence does.
+        String author =
+                edited.filter(_ -> !Caller.current().name().isEmpty())
+                        .map(RecurringSilence::createdBy)
+                        .orElseGet(fields::author);
+        WindowFields window = schedule.isBlank() ? WindowFields.of(fields) : WindowFields.DEFAULT;
+        if (conflict.isPresent() && edited.isPresent() && isUnchanged(window, schedule, opened)) {
+            Optional<WindowFields> theirs = WindowFields.of(edited.get().schedule());
+            window = theirs.orElse(WindowFields.DEFAULT);
+            schedule = theirs.isPresent() ? "" : ScheduleSyntax.print(edited.get().schedule());
+        }
         var form =
                 new Form(
                         fields.get("name"),
-                        fields.get("filter"),
-                        schedule.isBlank() ? WindowFields.of(fields) : WindowFields.DEFAULT,
+                        opened.merged("Matchers", fields.get("filter"), present),
+                        window,
                         schedule,
-                        fields.author(),
-                        fields.get("comment"),
-                        fields.get("replace").equals("true"));
+                        author,
+                        opened.merged("Comment", fields.get("comment"), present),
+                        edited.isPresent(),
+                        present,
+                        conflict);
+        if (conflict.isPresent()) {
+            return render.answer(409, formPage(form, ""), uri, headers);
+        }
         RecurringSilence silence;
         try {
             silence =
                     new RecurringSilence(
                             form.name(),
                             editor.parser().apply(form.filter()),
-                            schedule.isBlank()
-                                    ? form.window().schedule()
-                                    : ScheduleSyntax.parse(schedule),
+                            schedule(window, schedule),
                             form.createdBy(),
                             form.comment());
         } catch (IllegalArgumentException e) {
@@ -164,7 +200,7 @@ public final class RecurringPage {
         }
         Optional<Rejection> rejection = service.save(silence, form.replace());
         return rejection.isEmpty()
-                ? changed(uri)
+                ? changed(uri, "Saved the recurring silence " + form.name() + ".")
                 : render.answer(422, formPage(form, rejection.get().reason()), uri, headers);
     }
 
@@ -180,30 +216,84 @@ public final class RecurringPage {
                                 "Not deleted",
                                 rejection.reason(),
                                 uri))
-                .orElseGet(() -> changed(uri));
+                .orElseGet(() -> changed(uri, "Deleted the recurring silence " + name + "."));
     }
 
-    private Response changed(UriInfo uri) {
+    private Optional<RecurringSilence> find(String name) throws InterruptedException {
+        return service.list().stream()
+                .map(RecurringEntry::definition)
+                .filter(each -> each.name().equals(name))
+                .findFirst();
+    }
+
+    private static OpenedVersion version(Optional<RecurringSilence> silence) {
+        return silence.map(each ->
+                        OpenedVersion.of(
+                                "State",
+                                "in force",
+                                "Matchers",
+                                AlertQuery.text(each.matchers()),
+                                "Schedule",
+                                ScheduleSyntax.print(each.schedule()),
+                                "Comment",
+                                each.comment()))
+                .orElse(OpenedVersion.of("State", "deleted"));
+    }
+
+    private static Schedule schedule(WindowFields window, String yaml) {
+        return yaml.isBlank() ? window.schedule() : ScheduleSyntax.parse(yaml);
+    }
+
+    private static boolean isUnchanged(WindowFields window, String yaml, OpenedVersion opened) {
+        try {
+            return Fields.normalize(ScheduleSyntax.print(schedule(window, yaml)))
+                    .equals(opened.values().get("Schedule"));
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private Response changed(UriInfo uri, String notice) {
         editor.snapshots().invalidate();
-        return Rendering.redirect(uri, "recurring-silences");
+        return Notice.done(uri, "recurring-silences", notice);
     }
 
-    private Row row(RecurringEntry entry) {
+    private Row row(RecurringEntry entry, List<Alerting.SilenceView> silences) {
         RecurringSilence silence = entry.definition();
         return new Row(
                 silence,
                 WindowFields.of(silence.schedule()),
                 ScheduleSyntax.print(silence.schedule()),
-                upcoming(silence, 1),
+                upcoming(
+                        silence,
+                        1,
+                        end ->
+                                !end.isAfter(entry.scheduledUntil())
+                                        && isSkipped(silence.name(), end, silences)),
                 entry.status() == RecurringEntry.Status.API);
     }
 
-    private List<Occurrence> upcoming(RecurringSilence silence, int count) {
+    /// Whether no silence is left for a window that has been scheduled.
+    private static boolean isSkipped(
+            String name, Instant end, List<Alerting.SilenceView> silences) {
+        return silences.stream()
+                .noneMatch(each ->
+                        !each.isExpired()
+                                && each.startsAt().isBefore(end)
+                                && name.equals(
+                                        each.annotations().get(RecurringEntry.NAME_ANNOTATION)));
+    }
+
+    private List<Occurrence> upcoming(
+            RecurringSilence silence, int count, Predicate<Instant> skipped) {
         Instant now = service.now();
         return silence.upcoming(now)
                 .limit(count)
                 .map(window ->
-                        new Occurrence(Ago.of(window.start(), now), Ago.of(window.end(), now)))
+                        new Occurrence(
+                                Ago.of(window.start(), now),
+                                Ago.of(window.end(), now),
+                                skipped.test(window.end())))
                 .toList();
     }
 
@@ -217,7 +307,7 @@ public final class RecurringPage {
                         form,
                         "",
                         PolicyHints.of(service.settings()),
-                        upcoming(silence, 5),
+                        upcoming(silence, 5, _ -> false),
                         Optional.of(editor.preview(List.of(silence.matchers())))));
     }
 

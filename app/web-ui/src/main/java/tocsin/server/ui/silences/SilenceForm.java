@@ -1,10 +1,11 @@
 package tocsin.server.ui.silences;
 
-import tocsin.duration.DurationText;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.OpenedVersion;
+import tocsin.server.ui.page.TypedDuration;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -65,6 +66,35 @@ record SilenceForm(
                 silence.comment());
     }
 
+    static OpenedVersion version(SilenceView silence) {
+        SilenceForm form = editing(silence);
+        return silence.isExpired()
+                ? OpenedVersion.of("State", "expired")
+                : OpenedVersion.of(
+                        "State",
+                        "in force",
+                        "Matchers",
+                        form.filter,
+                        "Start",
+                        form.starts,
+                        "End",
+                        form.ends,
+                        "Comment",
+                        form.comment);
+    }
+
+    /// This draft, with the present values of the fields that the user left alone.
+    SilenceForm merged(OpenedVersion opened, OpenedVersion present) {
+        return new SilenceForm(
+                opened.merged("Matchers", filter, present),
+                also,
+                opened.merged("Start", starts, present),
+                opened.merged("End", ends, present),
+                duration,
+                createdBy,
+                opened.merged("Comment", comment, present));
+    }
+
     /// The matchers of each silence.
     List<String> filters() {
         return Stream.concat(Stream.of(filter), also.stream())
@@ -97,7 +127,7 @@ record SilenceForm(
 
     /// Zero if the end is given instead.
     Duration length() {
-        return duration.isEmpty() ? Duration.ZERO : DurationText.parse(duration);
+        return duration.isEmpty() ? Duration.ZERO : TypedDuration.parse(duration);
     }
 
     private static Optional<Instant> time(String text) {

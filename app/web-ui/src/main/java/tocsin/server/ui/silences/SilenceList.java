@@ -56,6 +56,7 @@ record SilenceList(
             String savedBy,
             String expiredBy,
             String recurring,
+            boolean followsRecurring,
             LinkedText comment,
             Ago starts,
             Ago ends,
@@ -73,6 +74,8 @@ record SilenceList(
                     silence.annotations().getOrDefault(SilenceAuthors.ANNOTATION, ""),
                     silence.annotations().getOrDefault(Silence.EXPIRED_BY, ""),
                     silence.annotations().getOrDefault(RecurringEntry.NAME_ANNOTATION, ""),
+                    RecurringEntry.isOccurrence(
+                            silence.id(), silence.endsAt(), silence.annotations()),
                     LinkedText.of(silence.comment()),
                     Ago.of(silence.startsAt(), now),
                     Ago.of(silence.endsAt(), now),
@@ -174,7 +177,8 @@ record SilenceList(
         return switch (state) {
             case "pending" -> Comparator.comparing(SilenceView::startsAt);
             case "expired" -> Comparator.comparing(SilenceView::endsAt).reversed();
-            default -> Comparator.comparing(SilenceView::endsAt);
+            // Not by the end, or an extension would move its row from under the finger.
+            default -> Comparator.comparing(SilenceView::startsAt).reversed();
         };
     }
 }

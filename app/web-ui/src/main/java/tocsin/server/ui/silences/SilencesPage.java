@@ -13,11 +13,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.config.web.Role;
-import tocsin.duration.DurationText;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.api.alertmanager.SilenceAuthors;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
@@ -27,11 +27,16 @@ import tocsin.server.ui.alerts.AlertListing;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.ListedAlert;
 import tocsin.server.ui.page.Fields;
+import tocsin.server.ui.page.Notice;
+import tocsin.server.ui.page.OpenedVersion;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
+import tocsin.server.ui.page.TypedDuration;
 import tocsin.server.ui.silences.SilenceEditor.Errors;
 import tocsin.server.ui.silences.SilenceEditor.Outcome;
 import tocsin.server.ui.silences.SilenceEditor.Preview;
+import tocsin.silence.Silence;
 import tocsin.silence.SilenceSettings;
 
 import java.time.Duration;
@@ -73,7 +78,9 @@ public final class SilencesPage {
             String action,
             boolean editing,
             boolean several,
-            String policy) {}
+            String policy,
+            OpenedVersion version,
+            Optional<OpenedVersion.Conflict> conflict) {}
 
     @GET
     public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
@@ -133,14 +140,20 @@ public final class SilencesPage {
                     uri);
         }
         boolean previewed = uri.getQueryParameters().containsKey("filter");
-        return render.answer(
-                formPage(
-                        previewed
-                                ? SilenceForm.of(Fields.of(uri))
-                                : SilenceForm.editing(silence.get()),
-                        silence),
-                uri,
-                headers);
+        if (previewed) {
+            Fields query = Fields.of(uri);
+            SilenceForm form = SilenceForm.of(query);
+            return render.answer(
+                    formPage(
+                            form,
+                            editor.validate(form),
+                            silence,
+                            OpenedVersion.of(query),
+                            Optional.empty()),
+                    uri,
+                    headers);
+        }
+        return render.answer(formPage(SilenceForm.editing(silence.get()), silence), uri, headers);
     }
 
     /// The form for all alerts of a view.
@@ -208,7 +221,13 @@ public final class SilencesPage {
     public Response previewForm(
             MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        var model = Map.of("preview", editor.preview(SilenceForm.of(new Fields(body))));
+        SilenceForm form = SilenceForm.of(new Fields(body));
+        var model =
+                Map.of(
+                        "preview",
+                        editor.preview(form),
+                        "invalid",
+                        form.filters().isEmpty() ? "" : editor.validate(form).filter());
         return render.answer(
                 Page.still("silence-preview", "Preview", SECTION, model), uri, headers);
     }
@@ -231,7 +250,35 @@ public final class SilencesPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        return save(new Fields(body), alerting.silence(id), uri, headers);
+        var fields = new Fields(body);
+        Optional<SilenceView> edited = alerting.silence(id);
+        OpenedVersion opened = OpenedVersion.of(fields);
+        OpenedVersion present =
+                edited.map(SilenceForm::version).orElse(OpenedVersion.of("State", "deleted"));
+        Optional<OpenedVersion.Conflict> conflict =
+                opened.conflictWith(present, edited.map(SilencesPage::lastEditor).orElse(""));
+        return conflict.isEmpty()
+                ? save(fields, edited, uri, headers)
+                : render.answer(
+                        409,
+                        formPage(
+                                SilenceForm.of(fields).merged(opened, present),
+                                Errors.NONE,
+                                edited,
+                                present,
+                                conflict),
+                        uri,
+                        headers);
+    }
+
+    /// Empty if unknown, as it is without a login.
+    private static String lastEditor(SilenceView silence) {
+        return Caller.current().name().isEmpty()
+                ? ""
+                : silence.isExpired()
+                        ? silence.annotations().getOrDefault(Silence.EXPIRED_BY, "")
+                        : silence.annotations()
+                                .getOrDefault(SilenceAuthors.ANNOTATION, silence.createdBy());
     }
 
     /// Moves the end by the duration `by`.
@@ -247,7 +294,7 @@ public final class SilencesPage {
         }
         Duration by;
         try {
-            by = DurationText.parse(new Fields(body).get("by"));
+            by = TypedDuration.parse(new Fields(body).get("by"));
         } catch (IllegalArgumentException e) {
             return render.error(
                     422, SECTION, "Invalid duration", String.valueOf(e.getMessage()), uri);
@@ -261,17 +308,25 @@ public final class SilencesPage {
                     SilenceEditor.reason(answer),
                     uri);
         }
-        return backTo(stored, uri);
+        return backTo(
+                stored,
+                uri,
+                "Extended the silence of "
+                        + AlertQuery.text(silence.get().matchers())
+                        + " until "
+                        + Phrases.time(silence.get().endsAt().plus(by))
+                        + ".");
     }
 
     /// Redirects to the list if the query string has its state, and otherwise to the silence.
-    private static Response backTo(String id, UriInfo uri) {
+    private static Response backTo(String id, UriInfo uri, String notice) {
         Fields list = Fields.of(uri);
-        return Rendering.redirect(
+        return Notice.done(
                 uri,
                 list.get("state").isEmpty()
                         ? "silences/" + id
-                        : SilenceList.link(list.get("state"), list.get("search")).toString());
+                        : SilenceList.link(list.get("state"), list.get("search")).toString(),
+                notice);
     }
 
     @POST
@@ -279,7 +334,13 @@ public final class SilencesPage {
     @Path("{id}/expire")
     public Response expire(@PathParam("id") String id, @Context UriInfo uri)
             throws InterruptedException {
-        return editor.expire(id, Caller.current()) ? backTo(id, uri) : notFound(id, uri);
+        Optional<SilenceView> silence = alerting.silence(id);
+        return silence.isPresent() && editor.expire(id, Caller.current())
+                ? backTo(
+                        id,
+                        uri,
+                        "Expired the silence of " + AlertQuery.text(silence.get().matchers()) + ".")
+                : notFound(id, uri);
     }
 
     private Response save(
@@ -294,20 +355,44 @@ public final class SilencesPage {
         SilenceForm submitted = SilenceForm.of(fields).withAuthor(author);
         return switch (editor.save(submitted, edited, Caller.current())) {
             case Outcome.Saved(var ids) ->
-                    Rendering.redirect(
-                            uri, ids.size() == 1 ? "silences/" + ids.getFirst() : "silences");
+                    Notice.done(
+                            uri,
+                            ids.size() == 1 ? "silences/" + ids.getFirst() : "silences",
+                            "Silenced "
+                                    + String.join("; ", submitted.filters())
+                                    + " until "
+                                    + Phrases.time(submitted.end(alerting.now()))
+                                    + ".");
             case Outcome.Rejected(var form, var errors) ->
-                    render.answer(422, formPage(form, errors, edited), uri, headers);
+                    render.answer(
+                            422,
+                            formPage(
+                                    form,
+                                    errors,
+                                    edited,
+                                    OpenedVersion.of(fields),
+                                    Optional.empty()),
+                            uri,
+                            headers);
         };
     }
 
     private Page formPage(SilenceForm form, Optional<SilenceView> edited)
             throws InterruptedException {
         return formPage(
-                form, form.filters().isEmpty() ? Errors.NONE : editor.validate(form), edited);
+                form,
+                form.filters().isEmpty() ? Errors.NONE : editor.validate(form),
+                edited,
+                edited.map(SilenceForm::version).orElse(OpenedVersion.of()),
+                Optional.empty());
     }
 
-    private Page formPage(SilenceForm form, Errors errors, Optional<SilenceView> edited)
+    private Page formPage(
+            SilenceForm form,
+            Errors errors,
+            Optional<SilenceView> edited,
+            OpenedVersion version,
+            Optional<OpenedVersion.Conflict> conflict)
             throws InterruptedException {
         boolean editing = edited.filter(each -> !each.isExpired()).isPresent();
         var model =
@@ -318,7 +403,9 @@ public final class SilencesPage {
                         edited.map(each -> each.id() + "/edit").orElse("new"),
                         editing,
                         !form.also().isEmpty(),
-                        PolicyHints.of(settings.get()));
+                        PolicyHints.of(settings.get()),
+                        version,
+                        conflict);
         return Page.still("silence-form", editing ? "Edit silence" : "New silence", SECTION, model);
     }
 

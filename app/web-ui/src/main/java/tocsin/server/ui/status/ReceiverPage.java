@@ -27,7 +27,8 @@ import tocsin.server.http.Scoping;
 import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
-import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Notice;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.server.ui.page.RouteText;
@@ -35,6 +36,7 @@ import tocsin.server.ui.page.RouteText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// `/receiver?name=…`: a receiver's health and outbox, test notifications and template previews.
 @Path("/receiver")
@@ -62,8 +64,6 @@ public final class ReceiverPage {
             int attempts,
             String cause) {}
 
-    record TestResult(String place, String state, String detail) {}
-
     record Choice(String key, String text, boolean chosen) {}
 
     /// A template and its output.
@@ -80,11 +80,15 @@ public final class ReceiverPage {
             List<StepRow> steps,
             List<OutboxRow> outbox,
             boolean hasOutbox,
-            List<TestResult> results,
-            boolean tested,
+            int undelivered,
+            boolean hasMore,
             boolean testable,
             TemplatePreview preview,
             Optional<MessagesView> messages) {
+        String href() {
+            return Link.to("receiver").with("name", name).toString();
+        }
+
         boolean hasSteps() {
             return !steps.isEmpty();
         }
@@ -109,7 +113,7 @@ public final class ReceiverPage {
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        return respond(new Form(uri.getQueryParameters(), false), List.of(), uri, headers);
+        return respond(new Form(uri.getQueryParameters(), false), uri, headers);
     }
 
     /// Sends a test, retries or discards an outbox entry, or renders a template.
@@ -121,18 +125,20 @@ public final class ReceiverPage {
             @Context HttpHeaders headers)
             throws InterruptedException {
         var form = new Form(fields, true);
-        List<TestResult> results = List.of();
-        switch (form.field("do")) {
-            case "test" ->
-                    results =
+        String notice =
+                switch (form.field("do")) {
+                    case "test" ->
                             outbox.test(form.name()).orElse(List.of()).stream()
                                     .map(ReceiverPage::testResult)
-                                    .toList();
-            case "retry" -> decide(form, Letter.State.ASKED);
-            case "drop" -> decide(form, Letter.State.DROPPED);
-            default -> {} // respond() renders the template
-        }
-        return respond(form, results, uri, headers);
+                                    .collect(Collectors.joining("\n"));
+                    case "retry" -> decide(form, Letter.State.ASKED, "Retrying");
+                    case "drop" -> decide(form, Letter.State.DROPPED, "Discarded");
+                    default -> "";
+                };
+        return notice.isEmpty()
+                ? respond(form, uri, headers)
+                : Notice.done(
+                        uri, Link.to("receiver").with("name", form.name()).toString(), notice);
     }
 
     /// The fields of a request.
@@ -150,22 +156,28 @@ public final class ReceiverPage {
         }
     }
 
-    private static TestResult testResult(Tested test) {
-        String place = test.place().toString();
+    private static String testResult(Tested test) {
+        String place = "Test message to " + test.place();
         return switch (test.delivery()) {
-            case Delivered delivered -> new TestResult(place, "delivered", delivered.reply());
-            case TryLater(_, _, String cause, _) -> new TestResult(place, "failed", cause);
-            case Refused(var _, String cause) -> new TestResult(place, "refused", cause);
+            case Delivered delivered -> place + ": delivered " + delivered.reply();
+            case TryLater(_, _, String cause, _) -> place + ": failed " + cause;
+            case Refused(var _, String cause) -> place + ": refused " + cause;
         };
     }
 
-    private void decide(Form form, Letter.State as) throws InterruptedException {
+    /// Applies to the entry that the form names, or to all of the receiver.
+    private String decide(Form form, Letter.State as, String verb) throws InterruptedException {
         List<LogKey> chosen =
                 outboxEntries(form.name()).stream()
                         .map(Letters.Entry::key)
-                        .filter(key -> key.toString().equals(form.field("letter")))
+                        .filter(key ->
+                                form.field("all").equals("true")
+                                        || key.toString().equals(form.field("letter")))
                         .toList();
-        outbox.decide(chosen, as);
+        int count = outbox.decide(chosen, as);
+        return count == 0
+                ? "Nothing was changed: it had been delivered or discarded already."
+                : verb + " " + Phrases.count(count, "notification") + " to " + form.name() + ".";
     }
 
     private List<Letters.Entry> outboxEntries(String receiver) throws InterruptedException {
@@ -174,26 +186,26 @@ public final class ReceiverPage {
                 .toList();
     }
 
-    private Response respond(Form form, List<TestResult> results, UriInfo uri, HttpHeaders headers)
+    private Response respond(Form form, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         String name = form.name();
         if (outbox.receivers().stream().noneMatch(each -> each.name().equals(name))) {
-            var message =
-                    new Message(
-                            "No such receiver", "The configuration has no receiver " + name + ".");
-            return render.answer(
-                    404, Page.still("message", "No such receiver", "Receivers", message), uri);
+            return render.error(
+                    404,
+                    "Receivers",
+                    "No such receiver",
+                    Phrases.missing("receiver " + name),
+                    uri,
+                    headers);
         }
         Instant now = outbox.now();
+        List<Letters.Entry> entries = outboxEntries(name);
         List<OutboxRow> rows =
-                outboxEntries(name).stream()
-                        .limit(MAX_ENTRIES)
-                        .map(each -> outboxRow(each, now))
-                        .toList();
+                entries.stream().limit(MAX_ENTRIES).map(each -> outboxRow(each, now)).toList();
         List<String> groups = outbox.groups(name);
         // Like any output of a template, a preview can show the text of template files.
         Optional<MessagesView> messages =
-                Rendering.mayEdit()
+                Rendering.mayEdit() && !Rendering.isLive(headers)
                         ? MessagesView.of(outbox, name, groups, form.field("alerts"))
                         : Optional.empty();
         var model =
@@ -206,14 +218,14 @@ public final class ReceiverPage {
                         ReceiverSteps.of(outbox, name, now).stream().map(StepRow::new).toList(),
                         rows,
                         !rows.isEmpty(),
-                        results,
-                        !results.isEmpty(),
+                        entries.size(),
+                        entries.size() > MAX_ENTRIES,
                         outbox.isTestable(name),
                         preview(form, groups),
                         messages);
         Response page =
                 render.answer(
-                        Page.still("receiver", "Receiver " + name, "Receivers", model),
+                        new Page("receiver", "Receiver " + name, "Receivers", 3, model),
                         uri,
                         headers);
         return messages.filter(MessagesView::hasMail).isPresent()

@@ -12,8 +12,11 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.pipeline.Calendar;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Link;
@@ -34,10 +37,15 @@ import java.util.stream.Collectors;
 public final class RoutesPage {
     private final Supplier<Route> root;
     private final Function<String, List<Matcher>> matchers;
+    private final ExplainSource source;
     private final Rendering render;
 
     public RoutesPage(
-            Supplier<Route> root, Function<String, List<Matcher>> matchers, Rendering render) {
+            Supplier<Route> root,
+            Function<String, List<Matcher>> matchers,
+            ExplainSource source,
+            Rendering render) {
+        this.source = source;
         this.root = root;
         this.matchers = matchers;
         this.render = render;
@@ -63,7 +71,12 @@ public final class RoutesPage {
     /// @param tested whether labels were given
     /// @param receivers the receivers that they reach, in order
     record Model(
-            String labels, String problem, boolean tested, String receivers, List<Line> routes) {}
+            String labels,
+            String problem,
+            boolean tested,
+            String receivers,
+            List<String> unnotified,
+            List<Line> routes) {}
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
@@ -83,8 +96,27 @@ public final class RoutesPage {
         add(tree, 0, ids, lines);
         String receivers =
                 reached.stream().map(Route::receiver).distinct().collect(Collectors.joining(", "));
-        var model = new Model(text, problem, alert.isPresent(), receivers, lines);
+        var model =
+                new Model(text, problem, alert.isPresent(), receivers, unnotified(reached), lines);
         return render.answer(Page.still("routes", "Routes", "Routes", model), uri, headers);
+    }
+
+    /// A sentence for each route on which nobody would be notified now.
+    private List<String> unnotified(List<Route> routes) {
+        Optional<Calendar> intervals =
+                source.running(RequestScope.current())
+                        .map(config -> new Calendar(config.pipeline().timeIntervals()));
+        var sentences = new ArrayList<String>();
+        for (Route route : routes) {
+            String reason =
+                    source.discards(route.receiver())
+                            ? "it has no integration"
+                            : intervals.map(each -> each.why(route, source.now())).orElse("");
+            if (!reason.isEmpty()) {
+                sentences.add(route.receiver() + " would notify nobody now: " + reason + ".");
+            }
+        }
+        return sentences.stream().distinct().toList();
     }
 
     private Labels labels(String text) {
@@ -97,7 +129,9 @@ public final class RoutesPage {
             }
             labels.set(each.name(), each.value());
         }
-        return labels.build();
+        return RequestScope.current()
+                .map(scope -> scope.admit(labels.build()))
+                .orElseGet(labels::build);
     }
 
     private static void add(Route route, int depth, Set<String> reached, List<Line> lines) {

@@ -88,7 +88,8 @@ public final class StatusPages {
             int waiting,
             int dead,
             @Nullable Ago failedAt,
-            String error) {}
+            String error,
+            Optional<Ago> pausedUntil) {}
 
     record Fact(String name, String content) {}
 
@@ -102,7 +103,8 @@ public final class StatusPages {
             List<String> overload,
             String configuration,
             boolean seesOwnFile,
-            String ownFile) {}
+            String ownFile,
+            int members) {}
 
     @GET
     @Path("receivers")
@@ -173,7 +175,8 @@ public final class StatusPages {
                         .orElse(null),
                 degraded.map(each -> "Degraded message: " + each.detail())
                         .or(() -> failure.map(Health.Failure::cause))
-                        .orElse(""));
+                        .orElse(""),
+                line.pausedUntil().map(until -> Ago.of(until, now)));
     }
 
     /// @param detailed false for a receiver that a team shares with others, whose page it cannot
@@ -211,6 +214,7 @@ public final class StatusPages {
                 unconfined ? build.overload().get() : List.of(),
                 alerting.configuration(),
                 unconfined,
-                unconfined ? build.ownFile().get() : "");
+                unconfined ? build.ownFile().get() : "",
+                Math.max(1, cluster.get().count()));
     }
 }

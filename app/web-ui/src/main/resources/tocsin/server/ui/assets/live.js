@@ -7,7 +7,7 @@ const TIMEOUT_MILLIS = 15_000;
 const failing = new Set();
 
 export function request(url, options = {}) {
-  return fetch(url, { ...options, redirect: "manual", headers: { "X-Tocsin-Live": "1", ...options.headers } });
+  return fetch(url, { ...options, redirect: "manual", headers: { "X-Tocsin-Live": "1", "X-Tocsin-Page": document.body.dataset.pageId, ...options.headers } });
 }
 
 /** Tocsin answers an expired login with 401. A proxy that logs users in may redirect, or answer with 403. */

@@ -1,5 +1,6 @@
 // The notebook editor. The form holds the whole notebook, and the server renders each cell's output.
 import { all, debounce, on, one } from "./dom.js";
+import { restored } from "./forms.js";
 import { expressionField, Output, rangeControls } from "./query.js";
 
 const SHARED_FIELDS = ["g0.range_input", "g0.end_input", "storage", "series", "fired"];
@@ -8,7 +9,7 @@ const form = one("#notebook");
 const outputs = new WeakMap();
 const kindOf = (cell) => one("[name=kind]", cell).value;
 const contents = () => JSON.stringify(all("[name=title], [name=kind], [name=content]", form).map((field) => field.value));
-const savedContents = one("#not-saved") ? null : contents();
+const savedContents = one("#not-saved") || restored.has(form) ? null : contents();
 let submitting = false;
 let waiting = [];
 
@@ -52,9 +53,12 @@ const actions = {
 
 on("click", "[data-cell]", (button) => actions[button.dataset.cell](button.closest(".cell")));
 on("change", "select[name=kind]", (menu) => run(menu.closest(".cell")));
+function addCell(template) {
+  return one("#cells").appendChild(document.importNode(document.getElementById(template).content.firstElementChild, true));
+}
+
 on("click", "[data-add]", (button) => {
-  const cell = document.importNode(document.getElementById(button.dataset.add).content.firstElementChild, true);
-  one("#cells").append(cell);
+  const cell = addCell(button.dataset.add);
   one("textarea", cell).focus();
   prepare(cell);
 });
@@ -70,6 +74,15 @@ addEventListener("beforeunload", (event) => {
   if (!submitting && contents() !== savedContents) event.preventDefault();
 });
 
+if (restored.has(form)) {
+  const draft = restored.get(form);
+  one("#cells").replaceChildren();
+  draft.getAll("kind").forEach((kind, index) => {
+    const cell = addCell(kind === "TEXT" ? "text-cell" : "query-cell");
+    one("[name=kind]", cell).value = kind;
+    one("textarea", cell).value = draft.getAll("content")[index];
+  });
+}
 all(".cell").forEach(prepare);
 rangeControls(form, runQueries);
 runQueries();

@@ -54,7 +54,7 @@ function draw() {
   for (const schedule of all(".schedule")) {
     const chart = one(".weeks", schedule);
     const periods = all("[data-kind]", schedule).map(({ dataset, textContent }) =>
-      ({ ...dataset, from: Date.parse(dataset.from), to: Date.parse(dataset.to), text: textContent }));
+      ({ ...dataset, from: Date.parse(dataset.from), to: Date.parse(dataset.to), text: textContent.replace(/ Hand over$/, "") }));
     const weeks = Array.from({ length: chart.dataset.weeks }, (_, week) => drawWeek(periods, Date.parse(chart.dataset.now), week));
     chart.replaceChildren(...weeks, drawKeys(periods));
     one(".picked", schedule).textContent = "";

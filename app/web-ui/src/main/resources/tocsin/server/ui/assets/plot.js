@@ -73,6 +73,8 @@ export class Plot {
     this.#resizing = new ResizeObserver(() => this.#chart.setSize(size()));
     this.#resizing.observe(canvas);
     this.#showValues(this.#chart);
+    const hidden = new URLSearchParams(location.hash.slice(1)).getAll("hide");
+    this.#data.series.forEach(({ name }, index) => hidden.includes(name) && this.#setShown(index, false));
   }
 
   destroy() {
@@ -118,18 +120,25 @@ export class Plot {
   #toggle(index, event) {
     const shown = this.#legend.map((entry) => entry.ariaPressed === "true");
     const isolated = shown.every((visible, at) => visible === (at === index));
-    this.#legend.forEach((entry, at) => {
+    this.#legend.forEach((_, at) => {
       const show = event.ctrlKey || event.metaKey ? shown[at] !== (at === index) : isolated || at === index;
-      entry.ariaPressed = show;
-      this.#chart.setSeries(at + 1, { show });
+      this.#setShown(at, show);
     });
+    // The address can be shared. A fragment does not count against the server's limit on its length.
+    const hidden = this.#data.series.filter((_, at) => this.#legend[at].ariaPressed === "false").map(({ name }) => ["hide", name]);
+    history.replaceState(history.state, "", Object.assign(new URL(location.href), { hash: new URLSearchParams(hidden) }));
+  }
+
+  #setShown(index, show) {
+    this.#legend[index].ariaPressed = show;
+    this.#chart.setSeries(index + 1, { show });
   }
 
   #showValues({ cursor: { idx }, data: [times, ...series] }) {
     this.#time.textContent = idx == null ? "Latest values" : formatTime(new Date(times[idx]));
     series.forEach((values, index) => {
       const value = idx == null ? values.findLast((each) => each !== null) : values[idx];
-      this.#legend[index].lastChild.textContent = value == null ? "–" : Number.isInteger(value) ? value : Number(value.toPrecision(6));
+      this.#legend[index].lastChild.textContent = value == null ? "–" : Number.isInteger(value) ? value : Number(value.toPrecision(12));
     });
   }
 

@@ -76,7 +76,7 @@ export function rangeControls(form, changed) {
   on("change", "#options", changed);
   document.addEventListener("zoom", ({ detail }) => show(detail.end - detail.start, detail.end));
   on("click", "[data-move]", (button) => {
-    const length = parseDuration(range.value.trim()) || parseDuration("1h");
+    const length = parseDuration(range.value.trim()) || 1000 * range.value || parseDuration("1h");
     const end = Date.parse(endField.value) || Date.now();
     const moves = { earlier: [length, end - length / 2], later: [length, end + length / 2], in: [length / 2, end], out: [length * 2, end], now: [length, NaN] };
     show(...moves[button.dataset.move]);

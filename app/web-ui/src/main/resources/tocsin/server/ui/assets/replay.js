@@ -8,3 +8,7 @@ if (found) {
   editor.setSelectionRange(found.index, found.index + found[0].length);
   editor.scrollTop = (editor.scrollHeight * (lines(editor.value.slice(0, found.index)) - 2)) / lines(editor.value);
 }
+
+document.getElementById("open")?.form.addEventListener("submit", (event) => {
+  if (editor.value !== editor.defaultValue && !confirm("Opening a file drops your change. Continue?")) event.preventDefault();
+});

@@ -1,5 +1,6 @@
 // Behaviour that all pages share.
 import { all, on, one, onShortcut, preference, root, savePreference } from "./dom.js";
+import "./forms.js";
 import { page, Region } from "./live.js";
 import { zoneName } from "./time.js";
 

@@ -12,6 +12,7 @@ import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Rendering;
 
@@ -82,7 +83,7 @@ class ReceiverPageTest {
 
     @Test
     void aTestShowsTheProvidersResponse() throws Exception {
-        assertThat(post("same-origin", "name", "chat", "do", "test").body())
+        assertThat(Site.follow(client, post("same-origin", "name", "chat", "do", "test")))
                 .contains("refused 401: who?");
         assertThat(post("cross-site", "name", "chat", "do", "test").statusCode()).isEqualTo(403);
     }
