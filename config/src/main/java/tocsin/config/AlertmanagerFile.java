@@ -3,7 +3,6 @@ package tocsin.config;
 import tocsin.config.internal.ConfigPrinter;
 import tocsin.config.internal.GlobalReader;
 import tocsin.config.internal.InhibitReader;
-import tocsin.config.internal.NamedList;
 import tocsin.config.internal.OnCallTemplates;
 import tocsin.config.internal.ReceiverReader;
 import tocsin.config.internal.RouteReader;
@@ -61,14 +60,14 @@ public final class AlertmanagerFile {
             Wording wording,
             List<String> templates,
             Optional<TracingSettings> tracing,
-            List<EventOutput> eventOutputs,
+            List<EventOutput.Named> eventOutputs,
             ConfigSources sources,
             Optional<TeamRoutesReader> fragments) {
         /// Copies the lists.
         public Read {
             warnings = List.copyOf(warnings);
             templates = List.copyOf(templates);
-            eventOutputs = NamedList.from(eventOutputs, EventOutput::name);
+            eventOutputs = List.copyOf(eventOutputs);
         }
 
         /// A configuration to which teams cannot add.
@@ -79,7 +78,7 @@ public final class AlertmanagerFile {
                 Wording wording,
                 List<String> templates,
                 Optional<TracingSettings> tracing,
-                List<EventOutput> eventOutputs,
+                List<EventOutput.Named> eventOutputs,
                 ConfigSources sources) {
             this(
                     pipeline,
@@ -221,7 +220,7 @@ public final class AlertmanagerFile {
         var warnings = new ArrayList<String>();
         Path base = folder == null ? Path.of("") : folder;
         Optional<TracingSettings> tracing = fields.fields("tracing").flatMap(TracingReader::read);
-        List<EventOutput> eventOutputs =
+        List<EventOutput.Named> eventOutputs =
                 fields.fields("event_recorder")
                         .map(new EventRecorderReader(base)::read)
                         .orElse(List.of());

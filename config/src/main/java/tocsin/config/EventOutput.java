@@ -16,6 +16,9 @@ public sealed interface EventOutput {
     /// The name in metrics and logs, unless one is configured. It contains no secret.
     String name();
 
+    /// An output with its name in metrics and logs.
+    record Named(String name, EventOutput output) {}
+
     /// Appends JSON lines to a file.
     record File(Path path) implements EventOutput {
         @Override

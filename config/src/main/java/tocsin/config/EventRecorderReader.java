@@ -1,7 +1,6 @@
 package tocsin.config;
 
-import tocsin.config.internal.NamedList;
-import tocsin.config.internal.NamedList.Named;
+import tocsin.config.EventOutput.Named;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.Tls;
@@ -29,19 +28,19 @@ final class EventRecorderReader {
         this.folder = folder;
     }
 
-    List<EventOutput> read(Fields recorder) {
-        var outputs = new ArrayList<Named<EventOutput>>();
+    List<Named> read(Fields recorder) {
+        var outputs = new ArrayList<Named>();
         outputs.addAll(each(recorder, "file", this::file));
         outputs.addAll(each(recorder, "webhook", this::webhook));
         outputs.addAll(each(recorder, "kafka", this::kafka));
         outputs.addAll(each(recorder, "stdout", _ -> Optional.of(new EventOutput.Stdout())));
         recorder.done("event_recorder");
-        return new NamedList<>(outputs);
+        return outputs;
     }
 
-    private static List<Named<EventOutput>> each(
+    private static List<Named> each(
             Fields recorder, String kind, Function<Fields, Optional<EventOutput>> reader) {
-        var outputs = new ArrayList<Named<EventOutput>>();
+        var outputs = new ArrayList<Named>();
         var names = new HashSet<String>();
         for (YamlNode item : recorder.items(kind + "_outputs")) {
             Fields output = Fields.of(item, recorder.problems());
@@ -51,7 +50,7 @@ final class EventRecorderReader {
             }
             reader.apply(output)
                     .map(found ->
-                            new Named<>(name.isEmpty() ? found.name() : kind + ":" + name, found))
+                            new Named(name.isEmpty() ? found.name() : kind + ":" + name, found))
                     .ifPresent(outputs::add);
             output.done("event_recorder " + kind + " output");
         }

@@ -12,6 +12,7 @@ import tocsin.alertmanagers.AlertmanagerSet.Endpoint;
 import tocsin.alertmanagers.Discovery;
 import tocsin.alertmanagers.Discovery.Dns;
 import tocsin.alertmanagers.Discovery.TargetGroup;
+import tocsin.config.internal.Settings;
 import tocsin.http.HttpSettings;
 import tocsin.http.HttpSettings.Authorization;
 import tocsin.labels.Labels;
@@ -47,7 +48,7 @@ final class AlertingReaderTest {
     private final Problems problems = new Problems();
 
     private Alerting read(String text) {
-        return TocsinFile.read(Path.of("/etc/tocsin/tocsin.yml"), text, problems)
+        return Settings.read(Path.of("/etc/tocsin/tocsin.yml"), text, problems)
                 .outgoing()
                 .alerting();
     }

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.config.AlertmanagerFile.Read;
-import tocsin.config.internal.NamedList;
 import tocsin.config.internal.TimeIntervalReader;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -314,8 +313,8 @@ final class AlertmanagerFileTest {
                 "event_recorder: {file_outputs: [{path: a, name: audit}], stdout_outputs: [{name:"
                         + " audit}, {%s}]}";
         Read read = read(GOOD + outputs.formatted("")).orElseThrow().withTenants("team");
-        assertThat(NamedList.from(read.eventOutputs(), EventOutput::name).named())
-                .map(NamedList.Named::name)
+        assertThat(read.eventOutputs())
+                .map(EventOutput.Named::name)
                 .containsExactly("file:audit", "stdout:audit", "stdout");
         assertThat(read.printed()).contains("name: audit");
         assertThat(read(GOOD + outputs.formatted("name: audit"))).isEmpty();

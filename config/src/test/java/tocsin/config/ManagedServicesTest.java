@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.internal.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
@@ -115,7 +116,7 @@ class ManagedServicesTest {
         String text =
                 "storages: [{name: s, query: {urls: ['http://q'], %s}, write: {url: 'http://w', %s}}]"
                         .formatted(section, section);
-        return TocsinFile.read(folder.resolve("tocsin.yml"), text, problems)
+        return Settings.read(folder.resolve("tocsin.yml"), text, problems)
                 .storages()
                 .all()
                 .getFirst();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.internal.Settings;
 import tocsin.layout.internal.MessageProvider;
 import tocsin.notify.Integration;
 import tocsin.notify.plan.MuteAction;
@@ -31,7 +32,7 @@ final class MessageDefaultsTest {
     private final Problems problems = new Problems();
 
     private Optional<AlertmanagerFile.Read> read(String global, String messages) {
-        var own = TocsinFile.read(Path.of("tocsin.yml"), "messages: {" + messages + "}", problems);
+        var own = Settings.read(Path.of("tocsin.yml"), "messages: {" + messages + "}", problems);
         return OfflineReader.with(Map.of())
                 .read(
                         Path.of("alertmanager.yml"),

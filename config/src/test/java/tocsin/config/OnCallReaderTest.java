@@ -38,7 +38,7 @@ final class OnCallReaderTest {
 
     private OnCallConfig read(String text) {
         Settings read = Settings.read(Path.of("tocsin.yml"), text, problems);
-        read.general().outgoing().names().accept(Set.of("push", "lead", "pager"));
+        read.outgoing().names().accept(Set.of("push", "lead", "pager"));
         return read.onCall();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.config.internal.Settings;
 import tocsin.http.Cidr;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -25,8 +26,8 @@ import java.util.Set;
 final class OutgoingTest {
     private final Problems problems = new Problems();
 
-    private TocsinFile.Outgoing read(String text) {
-        return TocsinFile.read(Path.of("tocsin.yml"), text, problems).outgoing();
+    private Settings.Outgoing read(String text) {
+        return Settings.read(Path.of("tocsin.yml"), text, problems).outgoing();
     }
 
     @Test

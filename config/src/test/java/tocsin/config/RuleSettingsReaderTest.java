@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.internal.Settings;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
@@ -14,8 +15,8 @@ import java.time.Duration;
 class RuleSettingsReaderTest {
     private final Problems problems = new Problems();
 
-    private TocsinFile.Read read(String evaluation, String query) {
-        return TocsinFile.read(
+    private Settings read(String evaluation, String query) {
+        return Settings.read(
                 Path.of("tocsin.yml"),
                 "evaluation: {%s}\nstorages: [{name: s, query: {urls: ['http://s'], %s}}]"
                         .formatted(evaluation, query),
@@ -25,7 +26,7 @@ class RuleSettingsReaderTest {
     @ParameterizedTest
     @CsvSource({"catch_up_iterations, partial_response", "catch_up_slots, partial_answers"})
     void readsCurrentAndDeprecatedKeys(String catchUp, String partial) {
-        TocsinFile.Read read =
+        Settings read =
                 read(
                         catchUp + ": 7, late_data_tolerance: 0s, max_settle: 3s",
                         partial + ": accept");

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.config.internal.Settings;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Problems;
 
@@ -20,7 +21,7 @@ class ShadowRulesReaderTest {
     private final Problems problems = new Problems();
 
     private ShadowRules read(String section) {
-        return TocsinFile.read(Path.of("tocsin.yml"), "shadow_rules: {" + section + "}", problems)
+        return Settings.read(Path.of("tocsin.yml"), "shadow_rules: {" + section + "}", problems)
                 .shadowRules()
                 .orElseThrow();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.config.internal.Settings;
 import tocsin.yaml.Problems;
 
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ class SilencesReaderTest {
     @Test
     void errorsNameTheFileAndLine() {
         var problems = new Problems();
-        TocsinFile.read(
+        Settings.read(
                 Path.of("tocsin.yml"),
                 """
                 silences:

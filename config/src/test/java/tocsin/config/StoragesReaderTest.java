@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.Storages.Source;
+import tocsin.config.internal.Settings;
 import tocsin.http.HttpSettings;
 import tocsin.yaml.Problems;
 
@@ -16,7 +17,7 @@ class StoragesReaderTest {
     private final Problems problems = new Problems();
 
     private Storages read(String text) {
-        return TocsinFile.read(Path.of("/etc/tocsin/tocsin.yml"), text, problems).storages();
+        return Settings.read(Path.of("/etc/tocsin/tocsin.yml"), text, problems).storages();
     }
 
     private static final String ALL =

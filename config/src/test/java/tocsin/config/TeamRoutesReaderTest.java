@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.RoutingFragment.Source;
 import tocsin.config.internal.OnCallTemplates;
+import tocsin.config.internal.Settings;
 import tocsin.config.internal.TeamRoutesReader;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.TemplateWording;
@@ -295,7 +296,7 @@ class TeamRoutesReaderTest {
     @Test
     void withTeamsTheServersInhibitionsStayWithinEach() {
         Scopes scopes =
-                TocsinFile.read(
+                Settings.read(
                                 Path.of("tocsin.yml"),
                                 "scopes: {label: team, inhibit_others: [infra]}",
                                 new Problems())

@@ -5,9 +5,8 @@ import tocsin.config.Otlp;
 import tocsin.config.Scopes;
 import tocsin.config.ShadowRules;
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile.Evaluation;
-import tocsin.config.TocsinFile.Outgoing;
-import tocsin.config.TocsinFile.Read;
+import tocsin.config.internal.Settings.Evaluation;
+import tocsin.config.internal.Settings.Outgoing;
 import tocsin.config.variables.internal.Variables;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
@@ -63,7 +62,7 @@ final class SettingsReader {
         Duration selfScrape =
                 top.fields("self_scrape")
                         .map(SettingsReader::selfScrape)
-                        .orElse(Read.DEFAULTS.selfScrape());
+                        .orElse(Settings.DEFAULTS.selfScrape());
         OnCallReader onCall = OnCallReader.ofServer(top, folder);
         ProblemsSection problems = ProblemsSection.read(top, ProblemSettings.DEFAULT);
         OutboxReader.Read outbox = OutboxReader.read(top, onCall);
@@ -84,29 +83,28 @@ final class SettingsReader {
         Scopes scopes = teams.map(new ScopesReader(folder)::read).orElse(Scopes.DEFAULT);
         top.done("tocsin.yml");
         return new Settings(
-                new Read(
-                        globs,
-                        evaluation(evaluation),
-                        external,
-                        selfScrape,
-                        outgoing,
-                        storages,
-                        otlp,
-                        silences,
-                        shadowRules,
-                        scopes),
-                onCall.config(Map.of()),
-                problems.settings(),
+                globs,
+                ruleVariables,
+                evaluation(evaluation),
                 perSource,
                 sourceTimeout,
                 catchUpWait,
+                external,
+                selfScrape,
+                outgoing,
+                onCall.config(Map.of()),
+                problems.settings(),
+                storages,
+                otlp,
+                silences,
+                shadowRules,
+                scopes,
                 access,
-                ruleVariables,
                 document);
     }
 
     private static Evaluation evaluation(Fields fields) {
-        Evaluation defaults = Read.DEFAULTS.evaluation();
+        Evaluation defaults = Settings.DEFAULTS.evaluation();
         Duration interval = PositiveDuration.read(fields, "interval", defaults.interval());
         var read =
                 new Evaluation(
@@ -167,7 +165,7 @@ final class SettingsReader {
     }
 
     private static Duration selfScrape(Fields fields) {
-        Duration interval = fields.duration("interval").orElse(Read.DEFAULTS.selfScrape());
+        Duration interval = fields.duration("interval").orElse(Settings.DEFAULTS.selfScrape());
         fields.done("self_scrape");
         return interval;
     }

@@ -48,7 +48,7 @@ final class DeliveryScenario {
     private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
     private final Map<Endpoint, Outage> outages = new HashMap<>();
     private final Map<SimMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
-    private final Consumer<Object> trace;
+    private final Consumer<String> trace;
     private boolean networkFault;
 
     private enum Fault {
@@ -72,7 +72,7 @@ final class DeliveryScenario {
     /// The result of one seed.
     record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
 
-    private DeliveryScenario(long seed, Consumer<Object> trace) {
+    private DeliveryScenario(long seed, Consumer<String> trace) {
         this.random = new SplittableRandom(seed);
         this.trace = trace;
         for (Fault fault : Fault.values()) {
@@ -96,11 +96,11 @@ final class DeliveryScenario {
         if (enabled.contains(Fault.SLOW_RECEIVER)) {
             cluster.receiver.maxLatency(Duration.ofSeconds(3));
         }
-        trace.accept(List.of(cluster.names(), enabled, routing));
+        trace.accept(String.valueOf(List.of(cluster.names(), enabled, routing)));
     }
 
     /// Runs a seed, and passes its configuration, faults and requests to `trace`.
-    static Verdict run(long seed, Consumer<Object> trace) {
+    static Verdict run(long seed, Consumer<String> trace) {
         var scenario = new DeliveryScenario(seed, trace);
         try (var _ = scenario.cluster) {
             scenario.run();
@@ -172,14 +172,14 @@ final class DeliveryScenario {
                         resolved,
                         accepted,
                         response);
-        trace.accept(request);
+        trace.accept(String.valueOf(request));
         invariants.check(request);
         return response;
     }
 
     private void inject(Fault fault) {
         String member = pick(cluster.names());
-        trace.accept(List.of(now(), fault, member));
+        trace.accept(String.valueOf(List.of(now(), fault, member)));
         switch (fault) {
             case CRASH ->
                     (random.nextInt(3) == 0 ? cluster.names() : List.of(member))
@@ -216,7 +216,7 @@ final class DeliveryScenario {
     }
 
     private void crash(String member) {
-        trace.accept(List.of(now(), "killed", member));
+        trace.accept(String.valueOf(List.of(now(), "killed", member)));
         cluster.members.crash(member);
     }
 
@@ -236,7 +236,7 @@ final class DeliveryScenario {
 
     private void silence(SimMember member) {
         Episode alert = pick(List.copyOf(alerts.values()));
-        trace.accept(List.of(now(), "silenced", alert));
+        trace.accept(String.valueOf(List.of(now(), "silenced", alert)));
         invariants.silenced(alert);
         member.silence(
                 Matcher.equal("instance", alert.labels().get("instance")),
@@ -247,7 +247,7 @@ final class DeliveryScenario {
     /// Members reload one after the other, within a round.
     private void reload() {
         routing.edit();
-        trace.accept(routing);
+        trace.accept(String.valueOf(routing));
         roundsFiring.clear();
         for (Episode alert : alerts.values()) {
             if (isFaulty()
@@ -266,7 +266,7 @@ final class DeliveryScenario {
     }
 
     private void heal() {
-        trace.accept(List.of(now(), "healed"));
+        trace.accept(String.valueOf(List.of(now(), "healed")));
         networkFault = false;
         cluster.members.heal();
         cluster.names().forEach(name -> cluster.members.disk(name).full(false));
@@ -288,7 +288,7 @@ final class DeliveryScenario {
     }
 
     private void resolve(Episode alert) {
-        trace.accept(List.of(now(), "resolved", alert));
+        trace.accept(String.valueOf(List.of(now(), "resolved", alert)));
         cluster.end(alert);
     }
 

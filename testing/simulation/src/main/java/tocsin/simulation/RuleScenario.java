@@ -147,7 +147,7 @@ public final class RuleScenario {
                                 GroupOwnership.ALL,
                                 new RuleMetrics(new PrometheusRegistry())),
                         RulesPart.settings(
-                                cluster.setup.configuration.own(), SimSetup.EXTERNAL_URL));
+                                cluster.setup.configuration.settings(), SimSetup.EXTERNAL_URL));
         loop.settle();
         return opened.join();
     }

@@ -188,7 +188,13 @@ final class SimServices implements AutoCloseable {
 
     private Alertmanagers alertmanagerOf(SimEnvironment process) {
         AlertmanagerSet set =
-                cluster.setup.configuration.own().outgoing().alerting().alertmanagers().getFirst();
+                cluster.setup
+                        .configuration
+                        .settings()
+                        .outgoing()
+                        .alerting()
+                        .alertmanagers()
+                        .getFirst();
         var client =
                 new Alertmanagers(
                         process.cpu.loop(),

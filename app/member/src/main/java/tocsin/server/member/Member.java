@@ -96,8 +96,8 @@ public final class Member {
         this.config = config;
         store = StorePart.open(settings.store(), environment);
         mesh = MeshPart.open(settings, environment);
-        ingestion = new SampleIngestion(settings, config::own, store, mesh, environment);
-        queries = new QueryPart(settings.query(), config::own, environment);
+        ingestion = new SampleIngestion(settings, config::settings, store, mesh, environment);
+        queries = new QueryPart(settings.query(), config::settings, environment);
         stored = StoredConfigsPart.open(mesh, config.teams(), environment);
         // The pipeline must recover with the routes of all teams, or their groups would be lost.
         Configuration first = config.updateTeams();
@@ -108,26 +108,28 @@ public final class Member {
         recordRouting(first);
         stored.onRefusal(changes::refused);
         silences =
-                SilencesPart.open(pipeline, mesh, settings.externalUrl(), config.own().silences());
+                SilencesPart.open(
+                        pipeline, mesh, settings.externalUrl(), config.settings().silences());
         onCall =
                 OnCallPart.open(
                         pipeline, mesh, settings.externalUrl(), first.onCall(), environment);
         var alerts =
-                new RuleAlertSink(pipeline, config::own, environment.outputs(), this::sendAlarm);
+                new RuleAlertSink(
+                        pipeline, config::settings, environment.outputs(), this::sendAlarm);
         Absences absences = ProblemsPart.absences(config, pipeline, mesh);
         alarms = ProblemsPart.outlet(config, pipeline, alerts, absences, settings, environment);
         var storages =
                 new RoutedStorages(
                         store,
                         queries,
-                        config::own,
+                        config::settings,
                         settings.externalUrl(),
                         mesh::peersHaveSourceDefaults,
                         environment.clock());
         rules =
                 RulesPart.open(
                         new RulesPart.Joined(storages, mesh, alerts, ingestion),
-                        config.own(),
+                        config.settings(),
                         settings.externalUrl(),
                         environment);
         windows = new RuleWindows(store.store().retention(), queries, storages);
@@ -200,7 +202,7 @@ public final class Member {
         problems.watch(Stream.concat(Stream.of(windows), detectors.stream()).toList());
         exclusively(() -> {
             rulesLoaded = listener;
-            rules.storages().use(config.own().storages(), storages);
+            rules.storages().use(config.settings().storages(), storages);
         });
         Executor background = environment.executor("configuration", Work.CONFIGURATION);
         var updates =
@@ -234,12 +236,12 @@ public final class Member {
     /// @param storages its external storages, by name
     public void apply(Configuration files, Map<String, RoutedStorages.Served> storages) {
         exclusively(() -> {
-            rules.storages().use(files.own().storages(), storages);
+            rules.storages().use(files.settings().storages(), storages);
             Configuration merged = config.use(files);
             recordRouting(merged);
             pipeline.use(merged);
             onCall.use(merged.onCall());
-            silences.use(merged.own().silences());
+            silences.use(merged.settings().silences());
             load(merged);
         });
     }

@@ -4,9 +4,9 @@ import com.google.common.base.Throwables;
 
 import tocsin.alert.Alert;
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.AlertRelabeling;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.config.storages.internal.PlainRules;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -116,13 +116,13 @@ public record LoadedRuleSource(
     }
 
     private boolean readsLogs(RuleGroupSpec group) {
-        return config.own().storages().language(group).readsLogs();
+        return config.settings().storages().language(group).readsLogs();
     }
 
     @Override
     public Optional<String> opaqueStorage(RuleGroupSpec group, RuleSpec rule) {
         return Optional.of(queries.storageOf(group))
-                .filter(_ -> !PlainRules.isPlain(config.own().storages(), group, rule));
+                .filter(_ -> !PlainRules.isPlain(config.settings().storages(), group, rule));
     }
 
     @Override
@@ -143,8 +143,8 @@ public record LoadedRuleSource(
 
     @Override
     public Duration offset(RuleGroupSpec group) {
-        Duration usual = config.own().evaluation().queryOffset();
-        return config.own().storages().queryOffset(group, usual).plus(delays.of(group));
+        Duration usual = config.settings().evaluation().queryOffset();
+        return config.settings().storages().queryOffset(group, usual).plus(delays.of(group));
     }
 
     @Override
@@ -152,7 +152,8 @@ public record LoadedRuleSource(
         return Collections.min(
                 List.of(
                         group.interval()
-                                .multipliedBy(config.own().evaluation().operation().mostCaughtUp()),
+                                .multipliedBy(
+                                        config.settings().evaluation().operation().mostCaughtUp()),
                         RuleTiming.DEFAULT.rewinding().reach()));
     }
 
@@ -259,7 +260,7 @@ public record LoadedRuleSource(
 
     @Override
     public boolean isShadowed(RuleGroupSpec group) {
-        return config.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
+        return config.settings().shadowRules().filter(all -> all.isShadow(group)).isPresent();
     }
 
     @Override
@@ -288,7 +289,7 @@ public record LoadedRuleSource(
 
     @Override
     public Optional<String> droppedBy(Labels alert) {
-        TocsinFile.Read own = config.own();
+        Settings own = config.settings();
         List<RelabelRule> steps = own.outgoing().alerting().relabel();
         if (RequestScope.current().isPresent() || relabel(alert).isPresent()) {
             return Optional.empty();
@@ -316,13 +317,13 @@ public record LoadedRuleSource(
 
     @Override
     public boolean routesAlerts() {
-        return config.own().outgoing().alerting().ownPipeline();
+        return config.settings().outgoing().alerting().ownPipeline();
     }
 
     @Override
     public Optional<Labels> relabel(Labels alert) {
 
-        return RuleAlertSink.labelled(config.own(), asAlerts(alert)).stream()
+        return RuleAlertSink.labelled(config.settings(), asAlerts(alert)).stream()
                 .map(Alert::labels)
                 .findFirst();
     }

@@ -64,10 +64,10 @@ public record MemberReplayFactory(
             ReplayResource.ReplayRange range, Optional<Rules> rules, Optional<String> routing)
             throws InterruptedException {
         Configuration now = config.current();
-        RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
+        RuleSettings settings = RulesPart.settings(now.settings(), externalUrl);
         PipelineConfig runs = now.routing().pipeline();
         Optional<Scope> scope = RequestScope.current();
-        Storages routed = now.own().storages();
+        Storages routed = now.settings().storages();
         List<RuleGroupSpec> running = routed.withDefaults(running(), settings);
         ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
         List<ShiftOverride> overrides =
@@ -157,7 +157,7 @@ public record MemberReplayFactory(
                                 rules.text(),
                                 new StorageSyntax(
                                         RuleTemplates.checking(reader::check),
-                                        config.current().own().storages(),
+                                        config.current().settings().storages(),
                                         scope.isPresent()),
                                 problems)
                         .stream()

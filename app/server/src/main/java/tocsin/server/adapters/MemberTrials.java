@@ -62,9 +62,9 @@ public record MemberTrials(
     }
 
     private List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
-        return config.own()
+        return config.settings()
                 .storages()
-                .withDefaults(groups, RulesPart.settings(config.own(), replays.externalUrl()));
+                .withDefaults(groups, RulesPart.settings(config.settings(), replays.externalUrl()));
     }
 
     private static AlertRouting routing(Configuration loaded) {
@@ -72,8 +72,8 @@ public record MemberTrials(
         return new AlertRouting(
                 pipeline.route(),
                 loaded.reach().discarding(),
-                loaded.own().externalLabels(),
-                loaded.own().outgoing().alerting().relabel());
+                loaded.settings().externalLabels(),
+                loaded.settings().outgoing().alerting().relabel());
     }
 
     /// Only this group is evaluated. The alerts of all others come from the history, which is much

@@ -1,7 +1,7 @@
 package tocsin.server.adapters;
 
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.maths.GoNumber;
@@ -68,12 +68,12 @@ public record ShadowedRules(RulesPart rules, StoragesPart storages, ActiveConfig
 
     @Override
     public Duration queryOffset(RuleGroupSpec group) {
-        return group.queryOffset().orElse(config.own().evaluation().queryOffset());
+        return group.queryOffset().orElse(config.settings().evaluation().queryOffset());
     }
 
     @Override
     public Labelling labelling() {
-        TocsinFile.Read own = config.own();
+        Settings own = config.settings();
         return new Labelling(own.externalLabels(), own.outgoing().alerting().relabel(), List.of());
     }
 

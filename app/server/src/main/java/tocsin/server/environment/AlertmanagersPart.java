@@ -11,7 +11,7 @@ import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.alertmanagers.AlertmanagersMetrics;
 import tocsin.cluster.PeerChannel;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.history.internal.RejectionRecorder;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
@@ -54,7 +54,7 @@ public final class AlertmanagersPart implements AlertSink {
     ///
     /// @throws StartException if an HTTP client configuration is invalid
     public static AlertmanagersPart open(
-            Options options, TocsinFile.Read own, Lifecycle lifecycle, PrometheusRegistry registry)
+            Options options, Settings own, Lifecycle lifecycle, PrometheusRegistry registry)
             throws StartException {
         Network network =
                 lifecycle.opened("alertmanagers' network", Networks.open(Network.Limits.DEFAULT));
@@ -87,7 +87,7 @@ public final class AlertmanagersPart implements AlertSink {
     /// Applies a new configuration.
     ///
     /// @throws StartException if an HTTP client configuration is invalid; nothing is changed
-    public void use(TocsinFile.Read own) throws StartException {
+    public void use(Settings own) throws StartException {
         Alerting alerting = own.outgoing().alerting();
         var ready = new ArrayList<Alertmanagers.Ready>();
         for (AlertmanagerSet set : alerting.alertmanagers()) {

@@ -7,7 +7,6 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.config.EventOutput;
-import tocsin.config.internal.NamedList;
 import tocsin.history.Event;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
@@ -36,7 +35,7 @@ public final class EventRecorder implements AutoCloseable {
     /// @param instance the host name
     /// @param position this member's position among its peers
     public EventRecorder(
-            List<EventOutput> outputs,
+            List<EventOutput.Named> outputs,
             String instance,
             IntSupplier position,
             Network network,
@@ -47,9 +46,9 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     /// Replaces the outputs.
-    public void use(List<EventOutput> outputs) {
+    public void use(List<EventOutput.Named> outputs) {
         try {
-            writer.use(NamedList.from(outputs, EventOutput::name).named());
+            writer.use(outputs);
         } catch (IllegalArgumentException e) {
             LOG.atError()
                     .addKeyValue("err", e.getMessage())

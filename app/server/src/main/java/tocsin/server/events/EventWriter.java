@@ -4,7 +4,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.config.EventOutput;
-import tocsin.config.internal.NamedList.Named;
+import tocsin.config.EventOutput.Named;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 
@@ -47,7 +47,7 @@ final class EventWriter implements AutoCloseable {
                     TimeUnit.SECONDS,
                     new LinkedBlockingQueue<>(CAPACITY),
                     Thread.ofVirtual().name("event-encoder").factory());
-    private volatile Map<Named<EventOutput>, OutputQueue> outputs = Map.of();
+    private volatile Map<Named, OutputQueue> outputs = Map.of();
 
     EventWriter(
             String instance, IntSupplier position, Network network, PrometheusRegistry registry) {
@@ -65,8 +65,8 @@ final class EventWriter implements AutoCloseable {
     /// Replaces the outputs. Unchanged ones keep their queues.
     ///
     /// @throws IllegalArgumentException if one cannot be created; the old outputs then stay
-    void use(List<Named<EventOutput>> configured) {
-        Map<Named<EventOutput>, OutputQueue> old = outputs;
+    void use(List<Named> configured) {
+        Map<Named, OutputQueue> old = outputs;
         var next = new HashMap<>(old);
         next.keySet().retainAll(configured);
         try {
@@ -80,9 +80,9 @@ final class EventWriter implements AutoCloseable {
         }
     }
 
-    private OutputQueue open(Named<EventOutput> named) {
+    private OutputQueue open(Named named) {
         String name = named.name();
-        return switch (named.item()) {
+        return switch (named.output()) {
             // The file is opened for each batch, so it can be rotated at any time.
             case EventOutput.File(Path path) ->
                     lineOutput(

@@ -7,7 +7,6 @@ import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
@@ -187,7 +186,7 @@ public final class ConfigReader {
         String text = text(file);
         OwnFile ownFile = own.isPresent() ? ownFile(own.get(), problems) : OwnFile.NONE;
         Settings settings = ownFile.settings().with(this::flagged);
-        TocsinFile.Read tocsin = settings.general();
+        Settings tocsin = settings;
         List<String> globs = ownFile.ruleGlobs(ruleGlobs);
         ruleGlobsRead = globs;
         if (watches) {
@@ -256,7 +255,7 @@ public final class ConfigReader {
 
     /// Records that a configuration is being put in force, and applies its `destinations`.
     public void accepted(Configuration loaded) {
-        network.use(loaded.own().outgoing().destinations());
+        network.use(loaded.settings().outgoing().destinations());
         metrics.loaded(Instant.now(), loaded.hash());
         refused = Optional.empty();
         acceptedAgain();
@@ -269,16 +268,16 @@ public final class ConfigReader {
     }
 
     private List<RuleGroupSpec> rules(List<String> files, Settings settings, Problems problems) {
-        TocsinFile.Read tocsin = settings.general();
+        Settings tocsin = settings;
         var check =
                 new StorageSyntax(RuleTemplates.checking(this::check), tocsin.storages(), false);
         return ruleFiles.read(
                 files, settings.ruleVariables(), check, tocsin.evaluation().quarantine(), problems);
     }
 
-    private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {
+    private Settings.Evaluation flagged(Settings.Evaluation written) {
         Restoration restoration = written.operation().restoration();
-        return new TocsinFile.Evaluation(
+        return new Settings.Evaluation(
                 written.interval(),
                 written.queryOffset(),
                 alerting.resendDelay().orElse(written.resendDelay()),
@@ -292,7 +291,7 @@ public final class ConfigReader {
     }
 
     /// Checks the TLS files of external Alertmanagers.
-    private void checkAlertmanagers(TocsinFile.Read tocsin, Problems problems) {
+    private void checkAlertmanagers(Settings tocsin, Problems problems) {
         for (AlertmanagerSet set : tocsin.outgoing().alerting().alertmanagers()) {
             try {
                 Alertmanagers.Ready.over(network, set);

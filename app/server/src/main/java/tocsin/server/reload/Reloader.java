@@ -146,12 +146,12 @@ public final class Reloader implements ControlPages.Reloading {
     }
 
     private void apply(Configuration read, Consumer<Configuration> accept) throws StartException {
-        var following = followers.shadowRules().prepare(read.own());
-        var storages = followers.storages().use(read.own().storages());
-        followers.alertmanagers().use(read.own());
+        var following = followers.shadowRules().prepare(read.settings());
+        var storages = followers.storages().use(read.settings().storages());
+        followers.alertmanagers().use(read.settings());
 
         accept.accept(read);
-        followers.scraping().every(read.own().selfScrape());
+        followers.scraping().every(read.settings().selfScrape());
         followers.shadowRules().use(following);
         member.apply(read, storages);
         followers.warnings().loaded();

@@ -4,7 +4,7 @@ import tocsin.alertmanagers.Alerting;
 import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Discovery;
 import tocsin.alertmanagers.Discovery.TargetGroup;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.duration.DurationText;
 import tocsin.labels.Quoting;
 import tocsin.relabel.RelabelRule;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class RuleEngineYaml {
     private RuleEngineYaml() {}
 
-    static String print(TocsinFile.Read own, List<String> globs) {
+    static String print(Settings own, List<String> globs) {
         var yaml = new StringBuilder("global:\n");
         yaml.append("  evaluation_interval: ")
                 .append(DurationText.format(own.evaluation().interval()))

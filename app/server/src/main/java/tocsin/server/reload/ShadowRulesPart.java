@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.ShadowRules;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
@@ -58,7 +58,7 @@ public final class ShadowRulesPart {
     public static ShadowRulesPart open(
             MeshPart mesh,
             LocalRules local,
-            TocsinFile.Read own,
+            Settings own,
             MemoryBudget budget,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
@@ -94,7 +94,7 @@ public final class ShadowRulesPart {
     /// Creates the clients of a configuration, without applying it.
     ///
     /// @throws StartException if an HTTP client configuration is invalid
-    Optional<RuleShadow.Following> prepare(TocsinFile.Read own) throws StartException {
+    Optional<RuleShadow.Following> prepare(Settings own) throws StartException {
         try {
             return own.shadowRules()
                     .map(config ->

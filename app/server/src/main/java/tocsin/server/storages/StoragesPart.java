@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.Storages;
 import tocsin.config.Storages.Source;
 import tocsin.config.Storages.Storage;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
@@ -71,7 +71,7 @@ public final class StoragesPart {
 
     private final StorePart store;
     private final SeriesSource localForApi;
-    private final Supplier<TocsinFile.Read> own;
+    private final Supplier<Settings> own;
     private final MemoryBudget memory;
     private final QueryPart queries;
     private final Engine engine;
@@ -116,7 +116,7 @@ public final class StoragesPart {
             PrometheusRegistry registry)
             throws StartException {
         this.store = member.store();
-        this.own = member.config()::own;
+        this.own = member.config()::settings;
         this.memory = memory;
         this.queries = member.queries();
         this.rules = member.rules().storages();

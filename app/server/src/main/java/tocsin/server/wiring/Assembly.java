@@ -139,7 +139,7 @@ public final class Assembly {
         var telemetry =
                 lifecycle.opened(
                         "telemetry", new Telemetry(options, first.routing(), network, registry));
-        var alertmanagers = AlertmanagersPart.open(options, first.own(), lifecycle, registry);
+        var alertmanagers = AlertmanagersPart.open(options, first.settings(), lifecycle, registry);
         Lifecycle ofStorages = lifecycle.opened("storages", new Lifecycle());
         var trends = new TrendSearches(InstantSource.system(), registry);
         var outputs =
@@ -170,7 +170,7 @@ public final class Assembly {
         var storages =
                 new StoragesPart(
                         member, settings, options.prometheusUrls(), budget, ofStorages, registry);
-        Map<String, Served> served = storages.use(first.own().storages());
+        Map<String, Served> served = storages.use(first.settings().storages());
         var alertRules =
                 new AlertRules(
                         new MemberRuleStatus(member.rules(), reader), storages.consoleQueries());
@@ -184,7 +184,7 @@ public final class Assembly {
         var shadowed = new ShadowedRules(member.rules(), storages, config);
         var shadowRules =
                 ShadowRulesPart.open(
-                        member.mesh(), shadowed, first.own(), budget, lifecycle, registry);
+                        member.mesh(), shadowed, first.settings(), budget, lifecycle, registry);
         ConsolePart console = ConsolePart.open(member, lifecycle);
         security.use(console.endedSessions());
         registry.register(new TeamMetrics(member.teams()));
@@ -252,7 +252,8 @@ public final class Assembly {
 
         var instance = new HostPort(Networks.hostName(), http.addresses().getFirst().getPort());
         scraping.start(
-                new SelfScrape(registry, "tocsin", instance.toString()), first.own().selfScrape());
+                new SelfScrape(registry, "tocsin", instance.toString()),
+                first.settings().selfScrape());
         var configMonitor = new ConfigMonitor(options, reloader, warnings, security);
         var problems =
                 new ProcessProblems(

@@ -195,7 +195,7 @@ record HttpRoutes(
                         storages.queries(),
                         storages::forReplay,
                         recorded(),
-                        alerts -> RuleAlertSink.labelled(member.config().own(), alerts),
+                        alerts -> RuleAlertSink.labelled(member.config().settings(), alerts),
                         member.pipeline().onCallHost().rosters(),
                         externalUrl);
         pages.addAll(
@@ -396,12 +396,13 @@ record HttpRoutes(
                 new OtlpResource(writes.otlp(), messages),
                 new FederateResource(
                         reads().federation(
-                                        () -> member.config().own().externalLabels(),
+                                        () -> member.config().settings().externalLabels(),
                                         options.query().lookback()),
                         Parser::selector),
                 new BlocksResource(reads()::blocks),
                 new ReadResource(
-                        reads().remoteRead(() -> member.config().own().externalLabels()), messages),
+                        reads().remoteRead(() -> member.config().settings().externalLabels()),
+                        messages),
                 new AdminResource(
                         options.web().adminApi() ? Optional.of(writes) : Optional.empty(),
                         Parser::selector),

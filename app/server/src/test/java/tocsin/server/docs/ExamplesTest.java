@@ -12,7 +12,7 @@ import picocli.CommandLine;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.storages.internal.StorageSyntax;
@@ -83,7 +83,7 @@ final class ExamplesTest {
         var problems = new Problems();
         switch (name) {
             case "alertmanager.yml" -> alertmanager().read(file, withRoute(text), problems);
-            case "tocsin.yml" -> TocsinFile.read(file, text, problems);
+            case "tocsin.yml" -> Settings.read(file, text, problems);
             case "prometheus.yml" ->
                     PrometheusFile.read(
                             file,
@@ -116,7 +116,7 @@ final class ExamplesTest {
                             new StorageSyntax(
                                     RuleTemplates.checking(
                                             query -> Parser.parse(query, ParserOptions.SERVER)),
-                                    TocsinFile.read(
+                                    Settings.read(
                                                     file,
                                                     "storages: [{name: logs, query: {urls:"
                                                         + " ['http://logs'], language: logsql}}]",

@@ -71,7 +71,7 @@ final class BackdatedMember implements AutoCloseable {
                         lifecycle.opened(
                                 "telemetry",
                                 new Telemetry(options, config.routing(), network, registry)),
-                        AlertmanagersPart.open(options, config.own(), lifecycle, registry),
+                        AlertmanagersPart.open(options, config.settings(), lifecycle, registry),
                         metrics,
                         new TrendSearches(InstantSource.system(), registry),
                         options.shadow(),

@@ -127,7 +127,7 @@ final class ResumedMember implements AutoCloseable {
                                 new Random(1)),
                         PipelineSettings.defaults(),
                         captured(alertmanager.replace("MOCK", MOCK))
-                                .with(own.general().outgoing().terms())
+                                .with(own.outgoing().terms())
                                 .withTenants("namespace"),
                         registry);
         startOnCall(Peers.alone(name), own.onCall(), own.problems());

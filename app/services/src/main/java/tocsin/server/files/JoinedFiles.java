@@ -66,12 +66,7 @@ public record JoinedFiles(
         TeamConfigs.InForce added = teams.update();
         OnCallConfig onCall = added.addTo(own.onCall());
         PipelineConfig pipeline =
-                join(
-                                files.routing(),
-                                added.fragments(),
-                                own.general().scopes(),
-                                false,
-                                own.problems())
+                join(files.routing(), added.fragments(), own.scopes(), false, own.problems())
                         .pipeline();
         return new JoinedFiles(
                 files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);

@@ -23,7 +23,7 @@ public record OwnFile(Optional<Path> path, String text, Settings settings) {
 
     /// The patterns of the server's rule files, beginning with those of its flags.
     public List<String> ruleGlobs(List<String> flags) {
-        return Stream.concat(flags.stream(), settings.general().ruleFiles().stream()).toList();
+        return Stream.concat(flags.stream(), settings.ruleFiles().stream()).toList();
     }
 
     /// A message about a key such as `storage.groups[0]`, with its file and line.

@@ -2,9 +2,9 @@ package tocsin.server.files;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
 import tocsin.config.internal.SecretFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.internal.TeamRoutesReader;
 import tocsin.notify.Receiver;
 import tocsin.rules.RuleGroupSpec;
@@ -48,7 +48,7 @@ public record ServerFiles(
             List<String> ruleGlobs,
             Supplier<List<RuleGroupSpec>> ruleReader,
             Problems problems) {
-        TocsinFile.Read tocsin = own.settings().general();
+        Settings tocsin = own.settings();
         Optional<AlertmanagerFile.Read> routing =
                 reader.read(file, text, tocsin.outgoing().mustache(), problems)
                         .map(read -> read.with(tocsin.outgoing().terms()));
@@ -97,7 +97,7 @@ public record ServerFiles(
             Path file,
             List<PerSource> entries,
             List<RuleGroupSpec> rules,
-            TocsinFile.Read tocsin,
+            Settings tocsin,
             Problems problems) {
         for (PerSource entry : entries) {
             List<RuleGroupSpec> selected =

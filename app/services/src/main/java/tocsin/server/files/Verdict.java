@@ -59,8 +59,8 @@ public final class Verdict {
                     .forEach(text ->
                             verdict.warnings.add(new Warning(text, each.document().owner())));
         }
-        verdict.checkStorages(files.own().settings().general().storages());
-        files.own().settings().general().shadowRules().ifPresent(verdict::checkShadowRules);
+        verdict.checkStorages(files.own().settings().storages());
+        files.own().settings().shadowRules().ifPresent(verdict::checkShadowRules);
         verdict.checkOutbox(pipeline, teams.addTo(files.own().settings().onCall()));
         return verdict.warnings.stream().distinct().toList();
     }

@@ -76,8 +76,8 @@ public final class TeamConfigs {
             this(
                     routing,
                     rules,
-                    settings.general().scopes(),
-                    settings.general().storages(),
+                    settings.scopes(),
+                    settings.storages(),
                     ConfiguredReach.offline(
                             routing.pipeline().receivers(),
                             routing.pipeline().outbox(),

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -35,7 +35,7 @@ class StorageSyntaxTest {
     private final Storages storages = storages(STORAGES);
 
     private Storages storages(String text) {
-        return TocsinFile.read(Path.of("tocsin.yml"), text, problems).storages();
+        return Settings.read(Path.of("tocsin.yml"), text, problems).storages();
     }
 
     private RuleGroupSpec read(String keys, String expression, boolean ofTeam) {

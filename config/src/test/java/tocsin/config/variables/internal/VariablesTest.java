@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -42,7 +42,7 @@ final class VariablesTest {
     @Test
     void theFileUsesTheEnvironmentOfTheProcess() {
         assertThat(
-                        TocsinFile.read(
+                        Settings.read(
                                         Path.of("tocsin.yml"),
                                         "external_labels: {a: $PATH}",
                                         new Problems())

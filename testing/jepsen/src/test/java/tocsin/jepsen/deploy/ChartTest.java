@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.jepsen.process.Commands;
 import tocsin.server.cli.Cli;
 import tocsin.server.flags.CommandLineReader;
@@ -229,7 +229,7 @@ class ChartTest {
         Path folder = mountOf(maps.getLast().getMetadata().getName(), objects);
         var problems = new Problems();
         List<String> globs =
-                TocsinFile.read(
+                Settings.read(
                                 Path.of("/etc/tocsin/tocsin.yml"),
                                 only(objects, Secret.class)
                                         .getFirst()
@@ -527,7 +527,7 @@ class ChartTest {
         String text =
                 only(render(values), Secret.class).getFirst().getStringData().get("tocsin.yml");
         var problems = new Problems();
-        assertThat(TocsinFile.read(Path.of("tocsin.yml"), text, problems).scopes().label())
+        assertThat(Settings.read(Path.of("tocsin.yml"), text, problems).scopes().label())
                 .isEqualTo(label);
         assertThat(problems.report()).isEmpty();
     }

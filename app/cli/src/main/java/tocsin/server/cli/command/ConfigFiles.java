@@ -81,7 +81,7 @@ public final class ConfigFiles {
                 tocsin.map(path -> OwnFile.read(path, text(path), problems)).orElse(OwnFile.NONE);
         ExpressionSyntax syntax =
                 RuleTemplates.checking(expression -> Parser.parse(expression, parser));
-        var ofServer = new StorageSyntax(syntax, own.settings().general().storages(), false);
+        var ofServer = new StorageSyntax(syntax, own.settings().storages(), false);
         List<String> globs = own.ruleGlobs(ruleFlags);
         ServerFiles files =
                 ServerFiles.read(

@@ -45,7 +45,7 @@ final class AlarmForecast {
         reach = files.reach();
         endpoints = new SharedEndpoints(files.pipeline().receivers());
         settings = files.settings().problems();
-        teamLabel = files.settings().general().scopes().teamLabel();
+        teamLabel = files.settings().scopes().teamLabel();
     }
 
     /// A line about the default receiver, and one with the other receivers that could lose an

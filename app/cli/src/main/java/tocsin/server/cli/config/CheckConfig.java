@@ -158,7 +158,7 @@ public final class CheckConfig implements Callable<Integer> {
                             .map(String::valueOf)
                             .collect(Collectors.joining("\n")));
         }
-        teams = all.settings().general().scopes();
+        teams = all.settings().scopes();
         problems.tolerated().forEach(problems::add);
         if (!problems.isEmpty()) {
             return failed(file, problems.report().strip());

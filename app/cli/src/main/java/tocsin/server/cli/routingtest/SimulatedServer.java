@@ -95,7 +95,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
         this.routing = new RoutingTest(test, loop, virtual, pages);
         var silences =
                 new SilenceAutomation(pipeline, new LoneReplication(), loop, test.externalUrl());
-        silences.use(files.settings().general().silences());
+        silences.use(files.settings().silences());
         silences.start();
         scenario.acks()
                 .forEach(ack ->
@@ -112,7 +112,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
                 new ProblemMonitor.Config(
                         scenario.problemAlerts() ? settings : settings.releasedOnly(),
                         files.onCall().heartbeats().values(),
-                        files.settings().general().scopes().teamLabel(),
+                        files.settings().scopes().teamLabel(),
                         UnaryOperator.identity());
         var parts =
                 new ProblemMonitor.Parts(
@@ -135,7 +135,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
 
     @Override
     public void accept(List<Alert> alerts) {
-        Alerting alerting = files.settings().general().outgoing().alerting();
+        Alerting alerting = files.settings().outgoing().alerting();
         if (alerting.ownPipeline()) {
             routing.accept(
                     AlertRelabeling.apply(test.externalLabels(), alerting.relabel(), alerts));
@@ -155,7 +155,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
     @Override
     public SeriesSource attach(SeriesSource series) {
         var search = new Sources(series);
-        Scopes teams = files.settings().general().scopes();
+        Scopes teams = files.settings().scopes();
         search.reloaded(Optional.of(teams.label()).filter(_ -> teams.enabled()));
         sources = Optional.of(search);
         return new AttributedSeries(series, directory);

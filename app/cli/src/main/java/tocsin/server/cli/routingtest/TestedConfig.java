@@ -75,7 +75,7 @@ public final class TestedConfig {
                                     .orElse(group))
                     .toList();
         }
-        Storages storages = files.settings().general().storages();
+        Storages storages = files.settings().storages();
         return files.rules().stream()
                 .filter(group ->
                         storages.named(storages.of(group)).stream()
@@ -102,7 +102,7 @@ public final class TestedConfig {
                 test.interval(),
                 test.start(),
                 test.series(),
-                server.get().settings().general().externalLabels(),
+                server.get().settings().externalLabels(),
                 test.externalUrl(),
                 test.alertChecks(),
                 test.expressionChecks(),

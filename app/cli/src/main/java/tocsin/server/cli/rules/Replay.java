@@ -246,7 +246,7 @@ public final class Replay implements Callable<Integer> {
                             return new Storages(
                                     List.of(storage), storage.name(), storage.name(), List.of());
                         })
-                .orElse(own.general().storages());
+                .orElse(own.storages());
     }
 
     private SeriesSource onDisk(Storages storages, String name) {
@@ -358,11 +358,11 @@ public final class Replay implements Callable<Integer> {
                 new RuleSettings(
                         tocsinConfig.isEmpty() || isGiven("--interval")
                                 ? length(interval)
-                                : own.general().evaluation().interval(),
-                        own.general().evaluation().queryOffset(),
-                        own.general().evaluation().resendDelay(),
+                                : own.evaluation().interval(),
+                        own.evaluation().queryOffset(),
+                        own.evaluation().resendDelay(),
                         defaults.externalUrl(),
-                        own.general().externalLabels(),
+                        own.externalLabels(),
                         defaults.operation());
         return new Change(
                         storages(own).withDefaults(groups, settings),

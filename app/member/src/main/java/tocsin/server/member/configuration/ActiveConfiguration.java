@@ -3,7 +3,7 @@ package tocsin.server.member.configuration;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
 import tocsin.config.Scopes;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.promql.parse.Parser;
@@ -140,13 +140,13 @@ public final class ActiveConfiguration {
     }
 
     /// The current `tocsin.yml`.
-    public TocsinFile.Read own() {
-        return current.own();
+    public Settings settings() {
+        return current.settings();
     }
 
     /// The current `scopes`.
     public Scopes scopes() {
-        Scopes written = files.own().scopes();
+        Scopes written = files.settings().scopes();
         return written.enabled() ? written : implied;
     }
 

@@ -3,7 +3,6 @@ package tocsin.server.member.configuration;
 import com.google.common.hash.Hashing;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.Settings;
 import tocsin.oncall.internal.OnCallConfig;
 import tocsin.oncall.internal.Reach;
@@ -58,11 +57,6 @@ public record Configuration(
                 files.own().text());
     }
 
-    /// The general part of `tocsin.yml`.
-    public TocsinFile.Read own() {
-        return settings.general();
-    }
-
     /// 48 bits of a text's digest, so that it fits a gauge.
     public static long hash(String text) {
         byte[] digest = Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asBytes();
@@ -102,7 +96,8 @@ public record Configuration(
     public List<RuleGroupSpec> liveRules() {
         return rules.stream()
                 .filter(group -> !group.rules().isEmpty())
-                .filter(group -> own().shadowRules().filter(all -> all.isShadow(group)).isEmpty())
+                .filter(group ->
+                        settings.shadowRules().filter(all -> all.isShadow(group)).isEmpty())
                 .toList();
     }
 

@@ -74,7 +74,7 @@ final class FailingRules implements Detector {
         firstFailures = first;
         var found = new ArrayList<Problem>();
         bySubject.forEach((subject, failures) -> found.add(problem(subject, failures)));
-        SkippedEvaluations.find(groups, config.own().evaluation().operation().downtime(), now)
+        SkippedEvaluations.find(groups, config.settings().evaluation().operation().downtime(), now)
                 .ifPresent(found::add);
         return found;
     }

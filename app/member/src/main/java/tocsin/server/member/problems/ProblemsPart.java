@@ -106,13 +106,15 @@ public final class ProblemsPart {
             ActiveConfiguration config, MemberSettings settings) {
         Configuration current = config.current();
         ProblemSettings problems = current.settings().problems();
-        boolean hasOwnPipeline = current.own().outgoing().alerting().ownPipeline();
+        boolean hasOwnPipeline = current.settings().outgoing().alerting().ownPipeline();
         return new ProblemMonitor.Config(
                 settings.shadowMode() ? problems.releasedOnly() : problems,
                 current.onCall().heartbeats().values(),
                 config.teamLabel(),
                 alerts ->
-                        hasOwnPipeline ? RuleAlertSink.labelled(current.own(), alerts) : List.of());
+                        hasOwnPipeline
+                                ? RuleAlertSink.labelled(current.settings(), alerts)
+                                : List.of());
     }
 
     /// Begins to list problems.

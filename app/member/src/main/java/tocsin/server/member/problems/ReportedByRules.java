@@ -62,7 +62,7 @@ record ReportedByRules(Detector detector, PipelinePart pipeline, ActiveConfigura
     /// The alerts of rules cannot be seen if they go only to external Alertmanagers.
     private boolean isSentElsewhere(ProblemKind kind) {
         Configuration current = config.current();
-        return !current.own().outgoing().alerting().ownPipeline()
+        return !current.settings().outgoing().alerting().ownPipeline()
                 && config.serverRules().stream()
                         .flatMap(group -> group.rules().stream())
                         .anyMatch(rule -> rule.name().equals(kind.alarmName()));

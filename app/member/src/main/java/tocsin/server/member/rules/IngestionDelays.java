@@ -54,7 +54,7 @@ public final class IngestionDelays {
         if (servers.isEmpty() || group.queryOffset().isPresent() || current.setsQueryOffset()) {
             return Optional.empty();
         }
-        Storages storages = current.general().storages();
+        Storages storages = current.storages();
         return Optional.ofNullable(servers.get(storages.of(group)));
     }
 }

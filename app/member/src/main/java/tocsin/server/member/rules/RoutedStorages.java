@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.Storages;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.CatchUpWait;
+import tocsin.config.internal.Settings;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.promql.eval.Engine;
@@ -40,7 +40,7 @@ public final class RoutedStorages {
     private static final Logger LOG = LoggerFactory.getLogger(RoutedStorages.class);
     private static final Set<String> ALERT_SERIES = Set.of("ALERTS", "ALERTS_FOR_STATE");
 
-    private final Supplier<TocsinFile.Read> own;
+    private final Supplier<Settings> own;
     private final String externalUrl;
     private final Served embedded;
     private final LateArrivals late;
@@ -66,7 +66,7 @@ public final class RoutedStorages {
     public RoutedStorages(
             StorePart store,
             QueryPart queries,
-            Supplier<TocsinFile.Read> own,
+            Supplier<Settings> own,
             String externalUrl,
             BooleanSupplier ignoresConstantLabels,
             InstantSource clock) {

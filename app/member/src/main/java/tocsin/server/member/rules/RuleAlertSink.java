@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.AlertRelabeling;
+import tocsin.config.internal.Settings;
 import tocsin.rules.AlertSink;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.environment.Outputs;
@@ -22,7 +22,7 @@ public final class RuleAlertSink implements AlertSink {
     private static final Logger LOG = LoggerFactory.getLogger(RuleAlertSink.class);
 
     private final PipelinePart pipeline;
-    private final Supplier<TocsinFile.Read> own;
+    private final Supplier<Settings> own;
     private final Outputs outputs;
     private final Consumer<Alert> alarms;
     private final RuleAlertQueue queue;
@@ -31,7 +31,7 @@ public final class RuleAlertSink implements AlertSink {
     /// @param alarms gets the alerts that Tocsin raises about itself
     public RuleAlertSink(
             PipelinePart pipeline,
-            Supplier<TocsinFile.Read> own,
+            Supplier<Settings> own,
             Outputs outputs,
             Consumer<Alert> alarms) {
         this.alarms = alarms;
@@ -96,7 +96,7 @@ public final class RuleAlertSink implements AlertSink {
     }
 
     /// Adds the external labels and applies `alert_relabel_configs`, as for external Alertmanagers.
-    public static List<Alert> labelled(TocsinFile.Read own, List<Alert> alerts) {
+    public static List<Alert> labelled(Settings own, List<Alert> alerts) {
         return AlertRelabeling.apply(
                 own.externalLabels(), own.outgoing().alerting().relabel(), alerts);
     }

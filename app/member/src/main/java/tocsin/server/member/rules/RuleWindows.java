@@ -54,7 +54,7 @@ public final class RuleWindows implements Detector {
         var found = new ArrayList<Reader>();
         for (RuleGroupSpec group : configuration.rules()) {
             Optional<Storages.Storage> external =
-                    configuration.own().storages().named(storages.nameOf(group));
+                    configuration.settings().storages().named(storages.nameOf(group));
             if (external.isEmpty() || !(external.get().source() instanceof Storages.Source.Query)) {
                 group.rules().forEach(rule -> collect(configuration, group, rule, found));
             }
@@ -81,9 +81,13 @@ public final class RuleWindows implements Detector {
         List<List<Matcher>> selectors = Selectors.of(expr);
         List<Duration> reaches = Selectors.reaches(expr, queries.options().lookback());
         Duration offset =
-                group.queryOffset().orElse(configuration.own().evaluation().queryOffset());
+                group.queryOffset().orElse(configuration.settings().evaluation().queryOffset());
         boolean isShadow =
-                configuration.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
+                configuration
+                        .settings()
+                        .shadowRules()
+                        .filter(all -> all.isShadow(group))
+                        .isPresent();
         for (int i = 0; i < selectors.size(); i++) {
             List<Matcher> written = selectors.get(i);
             if (!readsEmbeddedStore(group, written)) {

@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Quotas;
 import tocsin.rules.AlertSink;
@@ -58,7 +58,7 @@ public final class RulesPart {
 
     /// Opens the manager without rules; [#use] starts them.
     public static RulesPart open(
-            Joined with, TocsinFile.Read own, String externalUrl, Environment environment) {
+            Joined with, Settings own, String externalUrl, Environment environment) {
         Executor io = environment.executor("rule", Work.EVALUATIONS);
         EventLoop loop = environment.loop("rules", LOOP_LIMIT);
         ClusterView cluster = with.mesh().cluster(loop);
@@ -95,8 +95,8 @@ public final class RulesPart {
     }
 
     /// The global rule settings from `tocsin.yml`.
-    public static RuleSettings settings(TocsinFile.Read own, String externalUrl) {
-        TocsinFile.Evaluation evaluation = own.evaluation();
+    public static RuleSettings settings(Settings own, String externalUrl) {
+        Settings.Evaluation evaluation = own.evaluation();
         return new RuleSettings(
                 evaluation.interval(),
                 evaluation.queryOffset(),
@@ -151,9 +151,13 @@ public final class RulesPart {
         storages.catchUpWait(loaded.settings().catchUpWait());
         rules.routingLoaded(loaded.hash());
         Predicate<RuleGroupSpec> shadow =
-                group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
-        RuleSettings settings = settings(loaded.own(), externalUrl);
-        List<RuleGroupSpec> complete = loaded.own().storages().withDefaults(groups, settings);
+                group ->
+                        loaded.settings()
+                                .shadowRules()
+                                .filter(all -> all.isShadow(group))
+                                .isPresent();
+        RuleSettings settings = settings(loaded.settings(), externalUrl);
+        List<RuleGroupSpec> complete = loaded.settings().storages().withDefaults(groups, settings);
         delays.use(loaded.settings(), complete);
         rules.update(complete, settings, shadow).join();
     }

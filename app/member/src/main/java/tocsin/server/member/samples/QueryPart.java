@@ -1,6 +1,6 @@
 package tocsin.server.member.samples;
 
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
@@ -28,8 +28,7 @@ public final class QueryPart {
     /// Registers the metrics that all engines share.
     ///
     /// @param own the current `tocsin.yml`
-    public QueryPart(
-            MemberSettings.Query query, Supplier<TocsinFile.Read> own, Environment environment) {
+    public QueryPart(MemberSettings.Query query, Supplier<Settings> own, Environment environment) {
         MemoryBudget memory = environment.memory();
         metrics = new EngineMetrics(environment.registry());
         settings = query.promql().engineOptions(() -> own.get().evaluation().interval());

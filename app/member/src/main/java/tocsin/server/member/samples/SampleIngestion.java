@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.PeerChannel;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.history.History;
 import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;
@@ -52,7 +52,7 @@ public final class SampleIngestion implements SampleCoverage {
     /// closely.
     public SampleIngestion(
             MemberSettings member,
-            Supplier<TocsinFile.Read> own,
+            Supplier<Settings> own,
             StorePart part,
             MeshPart mesh,
             Environment environment)
@@ -100,7 +100,7 @@ public final class SampleIngestion implements SampleCoverage {
 
     private OtlpReceiver openOtlp(
             MemberSettings member,
-            Supplier<TocsinFile.Read> own,
+            Supplier<Settings> own,
             StorePart part,
             MeshPart mesh,
             Environment environment) {

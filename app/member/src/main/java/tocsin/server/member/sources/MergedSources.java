@@ -122,7 +122,7 @@ final class MergedSources {
         for (RuleGroupSpec group : config.rules()) {
             if (PerSource.isEligible(group)
                     && PerSource.first(config.settings().perSource(), group).isEmpty()
-                    && config.own().storages().of(group).equals(Storages.LOCAL)) {
+                    && config.settings().storages().of(group).equals(Storages.LOCAL)) {
                 for (RuleSpec rule : group.rules()) {
                     rules.add(
                             new Rule(

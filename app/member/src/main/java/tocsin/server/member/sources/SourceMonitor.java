@@ -1,7 +1,7 @@
 package tocsin.server.member.sources;
 
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.config.internal.SourceTimeout;
 import tocsin.config.internal.Sources;
 import tocsin.labels.Labels;
@@ -463,7 +463,7 @@ final class SourceMonitor {
                 !alerts.isFiring(source)
                         && !absent.containsKey(source)
                         && activity.delay().isEmpty()
-                        && at.config().own().outgoing().alerting().ownPipeline()
+                        && at.config().settings().outgoing().alerting().ownPipeline()
                         && activity.wasRunningAfter(last.plus(timeout.multipliedBy(2)));
         return !wasUnreported && readers.isRead(source, last, at);
     }
@@ -493,7 +493,7 @@ final class SourceMonitor {
 
     /// The time for a scrape or a recording rule, and then for an alerting rule, to take a turn.
     private static Duration untilEvaluated(Configuration config) {
-        TocsinFile.Evaluation defaults = config.own().evaluation();
+        Settings.Evaluation defaults = config.settings().evaluation();
         Duration longest =
                 config.rules().stream()
                         .map(group ->

@@ -50,7 +50,7 @@ final class SourceReaders {
         List<RuleGroupSpec> groups =
                 at.config().liveRules().stream()
                         .filter(group ->
-                                at.config().own().storages().of(group).equals(Storages.LOCAL))
+                                at.config().settings().storages().of(group).equals(Storages.LOCAL))
                         .toList();
         Answer answer = answers.get(source);
         if (answer == null

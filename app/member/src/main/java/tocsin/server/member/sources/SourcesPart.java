@@ -179,7 +179,7 @@ public final class SourcesPart {
             }
             for (Labels source : possibleSources(alert.labels(), config)) {
                 Alert raised = alert.labelled(SilentSourceAlerts.labelsOf(source, isWarning));
-                if (RuleAlertSink.labelled(config.own(), List.of(raised)).stream()
+                if (RuleAlertSink.labelled(config.settings(), List.of(raised)).stream()
                         .anyMatch(sent -> sent.labels().equals(alert.labels()))) {
                     alerts.restore(source, isWarning, alert);
                     break;
@@ -258,7 +258,11 @@ public final class SourcesPart {
         return PerSource.split(last.config().settings().perSource()).isEmpty()
                 ? last.config().rules().stream()
                         .filter(group ->
-                                last.config().own().storages().of(group).equals(Storages.LOCAL))
+                                last.config()
+                                        .settings()
+                                        .storages()
+                                        .of(group)
+                                        .equals(Storages.LOCAL))
                         .map(RuleGroupSpec::file)
                         .distinct()
                         .sorted()

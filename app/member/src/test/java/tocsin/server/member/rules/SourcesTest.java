@@ -6,7 +6,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.Settings;
 import tocsin.config.internal.Sources;
 import tocsin.config.rules.RuleTemplates;
@@ -159,7 +158,7 @@ class SourcesTest {
     void badSettingsAreReportedWithTheirLine() {
         var problems = new Problems();
         var _ =
-                TocsinFile.read(
+                Settings.read(
                         OWN, settings("labels: [le], expect: [{}], max_sources: 0"), problems);
         assertThat(problems.report())
                 .contains("tocsin.yml:3", "cannot be the label", "needs a value", "max_sources");
@@ -171,7 +170,7 @@ class SourcesTest {
                 "shadow_rules: {servers: [{urls: ['http://p']}], groups: [{file: '/etc/sites/*'}],"
                         + " live: [{file: '*eu*'}]}";
         assertThat(
-                        TocsinFile.read(OWN, yaml, new Problems())
+                        Settings.read(OWN, yaml, new Problems())
                                 .shadowRules()
                                 .orElseThrow()
                                 .isShadow(SourceGroups.copy(GROUP, EU)))
@@ -274,7 +273,7 @@ class SourcesTest {
     void aChoiceOfSourcesThatCannotBeMeantIsRefused() {
         var problems = new Problems();
         var _ =
-                TocsinFile.read(
+                Settings.read(
                         OWN,
                         settings(
                                 "labels: [cluster], only: [], matchers: [clutser=eu], expect:"

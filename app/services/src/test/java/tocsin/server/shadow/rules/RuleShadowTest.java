@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.ShadowRules;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
@@ -108,7 +108,7 @@ class RuleShadowTest {
                 """
                         .formatted(server.getAddress().getPort(), token);
         ShadowRules config =
-                TocsinFile.read(Path.of("t.yml"), yaml, new Problems()).shadowRules().orElseThrow();
+                Settings.read(Path.of("t.yml"), yaml, new Problems()).shadowRules().orElseThrow();
         ShadowRules.Server settings = config.servers().getFirst();
         shadow.use(
                 Optional.of(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.config.ShadowRules;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.Engine;
@@ -71,7 +71,7 @@ final class Sides implements LocalRules {
 
     private final RuleGroupSpec group;
     private final ShadowRules config =
-            TocsinFile.read(
+            Settings.read(
                             Path.of("t.yml"),
                             "shadow_rules: {servers: [{urls: ['http://p']}]}",
                             new Problems())

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
-import tocsin.config.TocsinFile;
 import tocsin.config.internal.CatchUpWait;
 import tocsin.config.internal.PerSource;
+import tocsin.config.internal.Settings;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.WebConfig;
@@ -22,7 +22,6 @@ import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,12 +95,7 @@ final class ConfigDefaults {
                                                 read.pipeline(),
                                                 read.tracing(),
                                                 read.eventOutputs())));
-        readers.put(
-                "tocsin.yml",
-                (text, problems) -> {
-                    var sections = new ArrayList<Object>();
-                    return List.of(TocsinFile.read(FILE, text, problems, sections::add), sections);
-                });
+        readers.put("tocsin.yml", (text, problems) -> Settings.read(FILE, text, problems));
         readers.put(
                 "per-source.yml",
                 (text, problems) ->

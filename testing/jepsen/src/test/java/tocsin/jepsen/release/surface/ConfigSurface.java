@@ -1,7 +1,7 @@
 package tocsin.jepsen.release.surface;
 
 import tocsin.config.AlertmanagerFile;
-import tocsin.config.TocsinFile;
+import tocsin.config.internal.Settings;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -76,7 +76,7 @@ final class ConfigSurface {
         Path file = Path.of(FILE);
         var readers = new LinkedHashMap<String, Consumer<String>>();
         readers.put("alertmanager.yml", text -> alertmanager.read(file, text, new Problems()));
-        readers.put("tocsin.yml", text -> TocsinFile.read(file, text, new Problems()));
+        readers.put("tocsin.yml", text -> Settings.read(file, text, new Problems()));
         readers.put(
                 "prometheus.yml",
                 text ->
