@@ -145,7 +145,7 @@ public final class ClientWatch implements AutoCloseable {
             probe();
         } catch (IOException | RuntimeException e) {
             LOG.atWarn()
-                    .addKeyValue("why", e)
+                    .addKeyValue("err", e)
                     .log(
                             "Watching connections failed; queries of disconnected clients may keep"
                                     + " running");
